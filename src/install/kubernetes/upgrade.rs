@@ -206,7 +206,7 @@ fn side_by_side(version: &str) -> String {
 /// A function of the shell that prints the containers of a control plane's static pods that run.
 fn running_pods() -> String {
     let containers = "crictl ps -q --state running --label io.kubernetes.pod.namespace=kube-system";
-    shell::function("running", &format!("{containers} --name '^({})$'", PODS.join("|")))
+    format!("kk_running() {{ {containers} --name '^({})$'; }}\n", PODS.join("|"))
 }
 
 /// The manifests of the static pods name this release.
