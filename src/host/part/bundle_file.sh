@@ -6,7 +6,7 @@ kk_holds_artifact() {
   kk_stamp=$kk_state/files/$4
   kk_seen=$(kk_stat "$1") || return 1
   [ ! -f "$kk_stamp" ] || [ "$(cat -- "$kk_stamp")" != "$2 $kk_seen" ] || return 0
-  [ "${kk_seen%% *}" = "$3" ] && [ "$(kk_sum <"$1")" = "$2" ] || return 1
+  [ "${kk_seen%% *}" = "$3" ] && kk_has_sum "$1" "$2" || return 1
   [ ! -d "$kk_state" ] || { kk_folder files && printf '%s\n' "$2 $kk_seen" >"$kk_stamp"; }
   return 0
 }

@@ -77,6 +77,22 @@ fn an_altered_upload_is_refused_and_a_missing_one_named() {
 }
 
 #[test]
+fn sha256sum_decides_where_openssl_does_not_work() {
+    for openssl in ["exit 127", "echo 'unknown option -r'"] {
+        under_both(|ground| {
+            ground.write("bin/openssl", format!("#!/bin/sh\n{openssl}\n"));
+            std::fs::set_permissions(ground.path("bin/openssl"), PermissionsExt::from_mode(0o755)).unwrap();
+            let step = step(vec![artifact(ground, "tool", b"right")]);
+            ground.upload(step.parts[0].source().unwrap(), b"wrong");
+            let (_, stderr) = ground.apply(&step);
+            assert!(stderr.contains(&format!("arrived as {}", Digest::of(b"wrong"))), "{stderr}");
+            ground.upload(step.parts[0].source().unwrap(), b"right");
+            ground.make_hold(&step);
+        });
+    }
+}
+
+#[test]
 fn what_was_staged_before_the_host_started_anew_is_checked_once_more() {
     under_both(|ground| {
         let bytes = b"#!/bin/sh\nexit 0\n".repeat(1000);
