@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Headlamp behind the address of monitoring: who logs in as admin changes the cluster, who logs in as viewer reads it, and nobody else gets in,
-# not even from inside. Builds Headlamp the first time. Makes a cluster of its own on three hosts.
+# not even from inside. Fetches its image the first time. Makes a cluster of its own on three hosts.
 # shellcheck source=tests/e2e/lib.sh
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 

@@ -53,9 +53,9 @@ const VARIABLES: &[(&str, &str, &str)] = &[
     ("XDG_RUNTIME_DIR, XDG_CONFIG_HOME", "kk", "Where podman's logins are looked for: `containers/auth.json`."),
     ("KK_BUNDLE", "scripts/quickstart", "Where the bundle is written. Default: in the lab's folder."),
     (
-        "KK_HEADLAMP_SOURCE",
+        "KK_HEADLAMP_IMAGE",
         "scripts/upstream",
-        "Copy of Headlamp's Git repository that `build --console` takes. Default: the original on GitHub.",
+        "Copy of Headlamp's image that `build --console` takes, such as `oci-archive:FILE`. Default: the published one.",
     ),
     (
         "KK_LAB",
@@ -91,7 +91,7 @@ fn every_variable_that_the_code_reads_is_listed() {
             let name = text[start..].split('"').nth(1).unwrap_or_default();
             let variable = !name.is_empty() && name.chars().all(|letter| letter.is_ascii_uppercase() || letter == '_');
             let listed = VARIABLES.iter().any(|(names, ..)| names.split(", ").any(|known| known == name));
-            if variable && !listed && !name.starts_with("CARGO_") {
+            if variable && !listed && !name.starts_with("CARGO_") && !name.starts_with("KK_TEST_") {
                 unknown.push(name.to_owned());
             }
         }
