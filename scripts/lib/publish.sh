@@ -40,8 +40,10 @@ publish_etcd() {
     publish "$(dirname "$file")/SHA256SUMS" checksum_line "$file"
 }
 
+helm_archive() { echo "get.helm.sh/helm-$1-linux-amd64.tar.gz"; }
 publish_helm() {
-    local file=get.helm.sh/helm-$1-linux-amd64.tar.gz
+    local file
+    file=$(helm_archive "$1")
     publish "$file" tgz_under linux-amd64 "$(built helm "$1")" helm
     publish "$file.sha256sum" checksum_line "$file"
 }

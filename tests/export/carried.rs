@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::io::Write;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use flate2::Compression;
 use flate2::write::GzEncoder;
@@ -358,15 +358,18 @@ async fn what_create_refuses_is_refused_before_the_gap() {
     }
 }
 
-/// Real Helm, where the end-to-end tests have built one.
+/// The archive of a real Helm, which `scripts/test` names.
+pub fn real_helm() -> Option<PathBuf> {
+    let archive = std::env::var_os("KK_TEST_HELM").map(PathBuf::from);
+    if archive.is_none() {
+        eprintln!("skipped: KK_TEST_HELM names no archive of Helm");
+    }
+    archive
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn charts_are_rendered_by_helm_itself() {
-    let built = std::env::home_dir()
-        .map(|home| home.join(".cache/kk/upstream/www/get.helm.sh/helm-v3.22.0-linux-amd64.tar.gz"));
-    let Some(archive) = built.filter(|path| path.is_file() && cfg!(target_arch = "x86_64")) else {
-        eprintln!("skipped: scripts/upstream has not built helm here");
-        return;
-    };
+    let Some(archive) = real_helm() else { return };
     let helm = kk::chart::Helm::unpack(fs::File::open(archive).unwrap()).unwrap();
     let folder = tempfile::tempdir().unwrap();
     let write = |path: &str, text: &str| {

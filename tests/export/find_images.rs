@@ -6,7 +6,7 @@ use std::process::Stdio;
 use kk::digest::Digest;
 use serde_json::Value;
 
-use super::carried::{push_chart, tgz};
+use super::carried::{push_chart, real_helm, tgz};
 use super::world::{World, failure, success};
 
 const MANIFEST: &str = "# What we deliver.
@@ -207,15 +207,10 @@ async fn files_of_addons_are_named_where_they_are_wrong() {
     assert!(code == 3 && error.contains("kubectl kustomize deploy > objects.yaml"), "{error}");
 }
 
-/// Real Helm, where the end-to-end tests have built one: the addons that kk knows list all that their charts ask for.
+/// With a real Helm: the addons that kk knows list all that their charts ask for.
 #[tokio::test(flavor = "multi_thread")]
 async fn addons_list_the_images_of_their_charts() {
-    let built =
-        std::env::home_dir().map(|home| home.join(".cache/kk/upstream/www/get.helm.sh/helm-v4.2.0-linux-amd64.tar.gz"));
-    let Some(archive) = built.filter(|path| path.is_file() && cfg!(target_arch = "x86_64")) else {
-        eprintln!("skipped: scripts/upstream has not built helm here");
-        return;
-    };
+    let Some(archive) = real_helm() else { return };
     let world = World::new().await;
     publish_helm(&world, &fs::read(archive).unwrap());
     let addons = "addons: [monitoring, logging, metrics-server, node-problem-detector]";

@@ -260,30 +260,24 @@ mod tests {
         assert!(both.contains(&format!("    # kk: {{version: {OWN_VERSION}}}")), "{both}");
     }
 
-    /// Against the program itself, where the end-to-end tests have built it.
+    /// Against the program itself, which `scripts/test` names.
     #[test]
     fn kubeadm_asks_for_what_is_in_the_manifest() {
-        let Some(kubeadm) = std::env::home_dir()
-            .map(|home| home.join(".cache/kk/upstream/www/dl.k8s.io/release/v1.35.4/bin/linux/amd64/kubeadm"))
-            .filter(|path| path.is_file())
-        else {
-            eprintln!("skipped: scripts/upstream has not built kubeadm here");
+        let Some(program) = std::env::var_os("KK_TEST_KUBEADM") else {
+            eprintln!("skipped: KK_TEST_KUBEADM names no kubeadm");
             return;
         };
-        // The copy that is served is no program.
         let folder = tempfile::tempdir().unwrap();
-        let program = folder.path().join("kubeadm");
-        std::fs::copy(kubeadm, &program).unwrap();
-        std::fs::set_permissions(&program, std::os::unix::fs::PermissionsExt::from_mode(0o700)).unwrap();
-        let listed = std::process::Command::new(program)
-            .args(["config", "images", "list", "--kubernetes-version", "v1.35.4"])
-            .env("HOME", folder.path())
-            .output()
-            .unwrap();
-        assert!(listed.status.success(), "{}", String::from_utf8_lossy(&listed.stderr));
-        let mut listed: Vec<String> = String::from_utf8(listed.stdout).unwrap().lines().map(str::to_owned).collect();
+        let kubeadm = |arguments: &[&str]| -> Vec<String> {
+            let said =
+                std::process::Command::new(&program).args(arguments).env("HOME", folder.path()).output().unwrap();
+            assert!(said.status.success(), "{}", String::from_utf8_lossy(&said.stderr));
+            String::from_utf8(said.stdout).unwrap().lines().map(str::to_owned).collect()
+        };
+        let version = kubeadm(&["version", "--output", "short"]);
+        let mut listed = kubeadm(&["config", "images", "list", "--kubernetes-version", &version[0]]);
         listed.sort();
-        let mut ours = images(&manifest(|_| {}).unwrap());
+        let mut ours = images(&manifest(|options| options.kubernetes = version).unwrap());
         ours.retain(|image| image.starts_with("registry.k8s.io/"));
         ours.sort();
         assert_eq!(ours, listed);
