@@ -1,5 +1,6 @@
 # Swap, now and at later boots. systemd makes units of /etc/fstab, of partitions and of compressed memory; there are units of their own, too.
-kk_units() { systemctl list-unit-files --type swap --no-legend --no-pager 2>/dev/null | awk '$2 != "masked" && $2 != "disabled" { print $1 }'; }
+# By a pattern: with --type, systemd works out the state of every unit file of the host first.
+kk_units() { systemctl list-unit-files --no-legend --no-pager '*.swap' 2>/dev/null | awk '$2 != "masked" && $2 != "disabled" { print $1 }'; }
 kk_is_off() {
   [ "$(wc -l </proc/swaps)" -le 1 ] || return 1
   [ -z "$(kk_units)" ] || [ "$(systemctl is-enabled swap.target 2>/dev/null)" = masked ]
