@@ -5,7 +5,7 @@ use std::net::IpAddr;
 use super::{ContainerManager, NetworkPlugin};
 use crate::printable;
 
-/// The file, with the names of values. A line that begins with the name of a switch is there if that is on.
+/// The file, with the names of values. A line that begins with names of switches is there if all of them are on.
 const FILE: &str = include_str!("one_machine.yaml");
 
 /// What a cluster on one machine is made of. All roles are on that machine.
@@ -24,6 +24,8 @@ pub struct OneMachine {
     pub local_storage: bool,
     /// The machine has control groups of version 1, which kubelets since v1.35 accept only when told so.
     pub cgroup_1: bool,
+    /// The machine is a system container, and shares its kernel with others.
+    pub container: bool,
 }
 
 impl OneMachine {
@@ -40,13 +42,23 @@ impl OneMachine {
             ("monitoring", self.monitoring.to_string()),
             ("logging", self.logging.to_string()),
         ];
-        let switches = [("${cgroup_1}", self.cgroup_1), ("${local_storage}", self.local_storage)];
-        let line = |line: &'static str| match switches.iter().find(|(name, _)| line.starts_with(name)) {
-            Some((name, on)) => on.then(|| &line[name.len()..]),
-            None => Some(line),
-        };
-        let text: String = FILE.split_inclusive('\n').filter_map(line).collect();
+        let switches = [
+            ("${cgroup_1}", self.cgroup_1),
+            ("${container}", self.container),
+            ("${containerd}", self.container_manager == ContainerManager::Containerd),
+            ("${local_storage}", self.local_storage),
+        ];
+        let text: String = FILE.split_inclusive('\n').filter_map(|line| switched(line, &switches)).collect();
         values.iter().fold(text, |text, (name, value)| text.replace(&format!("${{{name}}}"), value))
+    }
+}
+
+/// The line without the switches that it begins with, unless one of them is off.
+fn switched<'a>(line: &'a str, switches: &[(&str, bool)]) -> Option<&'a str> {
+    match switches.iter().find_map(|(name, on)| Some((line.strip_prefix(name)?, on))) {
+        Some((rest, true)) => switched(rest, switches),
+        Some((_, false)) => None,
+        None => Some(line),
     }
 }
 
@@ -75,6 +87,7 @@ mod tests {
             logging: false,
             local_storage: false,
             cgroup_1: false,
+            container: false,
         }
     }
 
@@ -95,6 +108,19 @@ mod tests {
         assert_eq!(cluster.spec.network.plugin, NetworkPlugin::Flannel);
         assert!(cluster.spec.monitoring.enabled && !cluster.spec.logging.enabled && cluster.spec.addons.is_empty());
         assert!(cluster.spec.kubernetes.kubelet_configuration.is_empty());
+    }
+
+    #[test]
+    fn only_a_container_gets_the_settings_of_containers() {
+        for (container, cgroup_1) in [(false, false), (false, true), (true, false), (true, true)] {
+            let machine = OneMachine { container, cgroup_1, ..machine() };
+            let kubernetes = loaded(&machine).spec.kubernetes;
+            assert_eq!(kubernetes.ignore_preflight_errors == ["SystemVerification"], container);
+            assert_eq!(kubernetes.kubelet_configuration.contains_key("cgroupDriver"), container && cgroup_1);
+            assert_eq!(machine.text("cluster.yaml").contains("restrict_oom_score_adj"), container);
+        }
+        let docker = OneMachine { container: true, container_manager: ContainerManager::Docker, ..machine() };
+        assert!(!docker.text("cluster.yaml").contains("containerd"));
     }
 
     #[test]

@@ -28,6 +28,15 @@ spec:
 ${cgroup_1}    kubeletConfiguration:
 ${cgroup_1}      # This machine has cgroup v1, which newer kubelets refuse otherwise.
 ${cgroup_1}      failCgroupV1: false
+${cgroup_1}${container}      cgroupDriver: cgroupfs
+${container}    # This machine is a container: it cannot read the kernel's configuration, size its conntrack table, or lower an OOM score.
+${container}    ignorePreflightErrors: [SystemVerification]
+${container}    kubeProxyConfiguration:
+${container}      conntrack: {maxPerCore: 0, min: 0}
+${container}${containerd}    containerd:
+${container}${containerd}      config:
+${container}${containerd}        plugins:
+${container}${containerd}          io.containerd.cri.v1.runtime: {restrict_oom_score_adj: true}
   network:
     plugin: ${plugin}
   # Metrics, alerts and dashboards

@@ -66,6 +66,11 @@ impl ThisMachine {
     }
 }
 
+/// Whether this machine is a system container. systemd writes the name of the container manager into this file when it boots in one.
+pub fn is_container() -> bool {
+    !read("/run/systemd/container").is_empty()
+}
+
 /// A file of the system's; empty where it cannot be read.
 fn read(path: &str) -> String {
     let mut text = String::new();

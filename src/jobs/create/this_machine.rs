@@ -9,7 +9,7 @@ use crate::cluster::{Cluster, ContainerManager, Host, NetworkPlugin, OneMachine,
 use crate::disk::DocumentKind;
 use crate::event::{Event, Events};
 use crate::host::facts::{self, Facts};
-use crate::host::here::ThisMachine;
+use crate::host::here::{self, ThisMachine};
 use crate::host::local::LocalShell;
 use crate::jobs::bundle::open_bundle;
 use crate::jobs::{JobError, Kind, files};
@@ -76,7 +76,7 @@ pub async fn prepare(
     let facts = facts::gather(&LocalShell::new("this machine")).await.map_err(|source| {
         JobError::new(Kind::Host, "this machine cannot be looked at; nothing was changed").because(source)
     })?;
-    let machine = choose(wishes, &facts, &inventory)?;
+    let machine = choose(wishes, &facts, here::is_container(), &inventory)?;
     let text = machine.text(FILE);
     files::refuse_unsupported(&parsed(&text)?)?;
     if keep {
@@ -167,7 +167,12 @@ fn with_v(version: &str) -> String {
 }
 
 /// The cluster that this machine and this bundle make.
-fn choose(wishes: &NewClusterChoices, facts: &Facts, inventory: &Inventory) -> Result<OneMachine, JobError> {
+fn choose(
+    wishes: &NewClusterChoices,
+    facts: &Facts,
+    container: bool,
+    inventory: &Inventory,
+) -> Result<OneMachine, JobError> {
     let mut machine = OneMachine {
         name: name_of(&facts.hostname),
         address: address(wishes, facts)?,
@@ -179,6 +184,7 @@ fn choose(wishes: &NewClusterChoices, facts: &Facts, inventory: &Inventory) -> R
         logging: !wishes.skip_addons && has_addon(inventory, "logging"),
         local_storage: wishes.local_storage,
         cgroup_1: facts.cgroup == 1,
+        container,
     };
     machine.plugin = plugin(&machine, inventory)?;
     Ok(machine)
