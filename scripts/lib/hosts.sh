@@ -87,7 +87,8 @@ give_login() {
             on_host "$host" sh -c "umask 337; cat >/etc/sudoers.d/$user" <<<"$user ALL=(ALL) NOPASSWD: ALL"
             ;;
         password)
-            on_host "$host" chpasswd <<<"$user:$(password_of "$host")"
+            # sudo checks it for each script, and Debian's own method, yescrypt, is made to take long.
+            on_host "$host" chpasswd --crypt-method SHA512 <<<"$user:$(password_of "$host")"
             on_host "$host" usermod -aG sudo "$user"
             ;;
     esac
