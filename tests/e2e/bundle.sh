@@ -10,12 +10,12 @@ image=docker.io/library/nginx:1.22.1
 spellings() {
     local spelling
     connected_world
-    for spelling in tar tar.zst; do
-        export_bundle "export-$spelling" "$manifest" "$work/kubekey-artifact.$spelling"
-        unpack "$work/kubekey-artifact.$spelling" "$scratch/$spelling"
-        rm "$work/kubekey-artifact.$spelling"
-        diff -r "$scratch/tar.gz" "$scratch/$spelling" >"$work/log/spelling.log" ||
-            { head "$work/log/spelling.log" >&2; fail "the bundle as $spelling holds other things than as tar.gz"; }
+    for spelling in tar.gz tar.zst; do
+        export_bundle "export-$spelling" "$manifest" "$scratch/bundle.$spelling"
+        unpack "$scratch/bundle.$spelling" "$scratch/$spelling"
+        rm "$scratch/bundle.$spelling"
+        diff -r "$scratch/tar" "$scratch/$spelling" >"$work/log/spelling.log" ||
+            { head "$work/log/spelling.log" >&2; fail "the bundle as $spelling holds other things than as tar"; }
         ok "tar xf unpacks the bundle as .$spelling, and it holds the same"
         rm -rf "${scratch:?}/$spelling"
     done
@@ -28,18 +28,18 @@ unpack() {
 
 # Every blob is named by its digest, and is what its name says.
 blobs_hold() {
-    (cd "$scratch/tar.gz/blobs/sha256" && sha256sum -- * | awk '$1 != $2 { print; bad = 1 } END { exit bad }') || fail "a blob is not what its name says"
-    ok "$(find "$scratch/tar.gz/blobs/sha256" -type f | wc -l) blobs are what their names say"
+    (cd "$scratch/tar/blobs/sha256" && sha256sum -- * | awk '$1 != $2 { print; bad = 1 } END { exit bad }') || fail "a blob is not what its name says"
+    ok "$(find "$scratch/tar/blobs/sha256" -type f | wc -l) blobs are what their names say"
 }
 
 skopeo_reads() {
     local reference count=0
     while read -r reference; do
-        skopeo inspect --raw "oci:$scratch/tar.gz:$reference" >/dev/null || fail "skopeo cannot read $reference"
+        skopeo inspect --raw "oci:$scratch/tar:$reference" >/dev/null || fail "skopeo cannot read $reference"
         count=$((count + 1))
-    done < <(jq -r '.manifests[].annotations["org.opencontainers.image.ref.name"]' "$scratch/tar.gz/index.json")
+    done < <(jq -r '.manifests[].annotations["org.opencontainers.image.ref.name"]' "$scratch/tar/index.json")
     [[ $count -ge 10 ]] || fail "the layout names $count images only"
-    skopeo copy --quiet --all "oci:$scratch/tar.gz:$image" "dir:$scratch/copied" || fail "skopeo cannot copy $image"
+    skopeo copy --quiet --all "oci:$scratch/tar:$image" "dir:$scratch/copied" || fail "skopeo cannot copy $image"
     ok "skopeo inspects all $count images and copies $image"
 }
 
@@ -49,7 +49,7 @@ containerd_imports() {
     need_cluster
     local archive=/var/lib/containerd/kk-import.tar
     rm -f "$work/log/ctr.log"
-    tar -C "$scratch/tar.gz" -cf - oci-layout index.json blobs | ON_TIMEOUT=300 on node4 sh -c "cat >$archive"
+    tar -C "$scratch/tar" -cf - oci-layout index.json blobs | ON_TIMEOUT=300 on node4 sh -c "cat >$archive"
     import_ctr images import --local "$archive" >"$work/log/import.log" ||
         { cat "$work/log/ctr.log" >&2; fail "containerd does not import the layout"; }
     import_ctr images ls -q >"$work/log/imported.log"
@@ -88,8 +88,8 @@ rm -rf "$scratch"
 kk verify artifact verify -a "$bundle"
 kk inspect artifact inspect -a "$bundle"
 ok "kk verifies and inspects it: $(tail -n 1 "$work/log/verify.log")"
-unpack "$bundle" "$scratch/tar.gz"
-ok "tar xf unpacks the bundle as .tar.gz"
+unpack "$bundle" "$scratch/tar"
+ok "tar xf unpacks the bundle as .tar"
 spellings
 blobs_hold
 skopeo_reads

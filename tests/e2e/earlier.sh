@@ -4,7 +4,7 @@
 # shellcheck disable=SC2034,SC2154
 
 earlier=v1.34.0
-earlier_bundle=$work/earlier.tar.gz
+earlier_bundle=$work/earlier.tar
 make_earlier_bundle() { bundle_of "$earlier" "$earlier_bundle"; }
 name_earlier() { sed -i "s/^    version: $kubernetes_release\$/    version: $earlier/" "$1"; }
 name_present() { sed -i "s/^    version: $earlier\$/    version: $kubernetes_release/" "$1"; }

@@ -143,7 +143,8 @@ prepare() {
     export KK
     write_manifest "$kubernetes_release"
     if [[ ! ${KK_BUNDLE:-} ]]; then
-        KK_BUNDLE=$work/kubekey-artifact.tar.gz
+        # Each of a hundred commands verifies it, and would decompress it for that. The cases obstacles and delta install from a .tar.gz.
+        KK_BUNDLE=$work/kubekey-artifact.tar
         seconds_of bundle_of "$kubernetes_release" "$KK_BUNDLE"
         say "export took $seconds s: $(du -h "$KK_BUNDLE" | cut -f1)"
     fi

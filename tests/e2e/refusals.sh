@@ -101,19 +101,19 @@ refuse_damaged_bundles() {
     cluster_with ''
     local size
     size=$(stat -c %s "$bundle")
-    head -c $((size / 2)) "$bundle" >"$scratch/truncated.tar.gz"
-    create_with 4 truncated -a "$scratch/truncated.tar.gz"
-    says "$work/log/truncated.log" 'truncated.tar.gz' '(ends|truncated|cut off|short)'
-    rm "$scratch/truncated.tar.gz"
+    head -c $((size / 2)) "$bundle" >"$scratch/truncated.tar"
+    create_with 4 truncated -a "$scratch/truncated.tar"
+    says "$work/log/truncated.log" 'truncated.tar' '(ends|truncated|cut off|short)'
+    rm "$scratch/truncated.tar"
     ok "a truncated bundle"
-    cp --reflink=auto "$bundle" "$scratch/flipped.tar.gz"
+    cp --reflink=auto "$bundle" "$scratch/flipped.tar"
     local byte='\x5a'
     if printf '\x5a' | cmp -s -n 1 - <(tail -c +$((size / 2 + 1)) "$bundle"); then byte='\xa5'; fi
     # shellcheck disable=SC2059
-    printf "$byte" | dd of="$scratch/flipped.tar.gz" bs=1 seek=$((size / 2)) conv=notrunc status=none
-    create_with 4 flipped -a "$scratch/flipped.tar.gz"
-    says "$work/log/flipped.log" 'flipped.tar.gz'
-    rm "$scratch/flipped.tar.gz"
+    printf "$byte" | dd of="$scratch/flipped.tar" bs=1 seek=$((size / 2)) conv=notrunc status=none
+    create_with 4 flipped -a "$scratch/flipped.tar"
+    says "$work/log/flipped.log" 'flipped.tar'
+    rm "$scratch/flipped.tar"
     ok "a flipped byte"
     create_with 4 no-bundle -a "$scratch/there-is-none.tar.gz"
     says "$work/log/no-bundle.log" 'there-is-none.tar.gz'

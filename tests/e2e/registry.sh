@@ -76,9 +76,9 @@ has() { listed | grep -qxF "$1" || fail "the registry does not list: $1"; }
 without_nginx() {
     local list=$work/manifest-$1.yaml
     sed "s/^  name: .*/  name: $1/; /library\/nginx:/d" "$manifest" >"$list"
-    export_bundle "registry-export-$1" "$list" "$work/$1.tar.gz"
-    kk "registry-create-$1" create cluster "${reach[@]}" -a "$work/$1.tar.gz" --yes
-    rm -f "$work/$1.tar.gz"
+    export_bundle "registry-export-$1" "$list" "$work/$1.tar"
+    kk "registry-create-$1" create cluster "${reach[@]}" -a "$work/$1.tar" --yes
+    rm -f "$work/$1.tar"
 }
 nginx=docker.io/library/nginx:1.22.1
 has "$nginx installed"
