@@ -14,7 +14,7 @@ at_the_console() {
         { tail -n 40 "$log" | sed 's/^/    /' >&2; fail "kk $1 ${2:-} failed: $log"; }
 }
 carry_in() { on node1 sh -c "umask 077; mkdir -p $folder; cat >$folder/$2" <"$1"; }
-own_kubectl() { on node1 kubectl --kubeconfig /etc/kubernetes/admin.conf "$@"; }
+own_kubectl() { on node1 kubectl --kubeconfig /etc/kubernetes/admin.conf --cache-dir /run/kubectl "$@"; }
 are_ready() { [[ $(own_kubectl get nodes --no-headers | grep -cw Ready) -eq $1 ]]; }
 
 # watches HOSTS: Prometheus has metrics of so many hosts.
