@@ -4,4 +4,5 @@ pub mod command;
 pub mod double;
 pub mod images;
 pub mod server;
+pub mod small_disk;
 pub mod sshd;

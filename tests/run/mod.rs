@@ -7,10 +7,10 @@ mod upload;
 use std::collections::BTreeMap;
 use std::io::{self, Cursor, Read};
 use std::path::Path;
-use std::process::Command;
 use std::sync::Arc;
 
-use crate::common::sshd::{self, Sshd, SystemUser, running_as_root};
+use crate::common::small_disk::SmallDisk;
+use crate::common::sshd::{self, Sshd, SystemUser};
 use kk::digest::Digest;
 use kk::event::silent;
 use kk::host::part::script::RecordPaths;
@@ -135,35 +135,10 @@ async fn a_connection_that_is_cut_in_the_middle_is_taken_up_again() {
     assert_eq!(execute(folder.path(), login.session().await, parts).await.unwrap().changed, 0);
 }
 
-/// A file system of 2 MiB, unmounted when the test ends.
-struct SmallDisk(tempfile::TempDir);
-
-impl SmallDisk {
-    fn mount() -> Option<Self> {
-        let folder = tempfile::tempdir().unwrap();
-        let mounted = running_as_root()
-            && Command::new("mount")
-                .args(["-t", "tmpfs", "-o", "size=2m", "none"])
-                .arg(folder.path())
-                .output()
-                .is_ok_and(|output| output.status.success());
-        if !mounted {
-            println!("skipped: mounting a small disk is not allowed here");
-        }
-        mounted.then_some(Self(folder))
-    }
-}
-
-impl Drop for SmallDisk {
-    fn drop(&mut self) {
-        let _ = Command::new("umount").arg(self.0.path()).status();
-    }
-}
-
 #[tokio::test]
 async fn a_full_disk_is_named_and_room_heals_it() {
-    let Some(disk) = SmallDisk::mount() else { return };
-    let folder = disk.0.path();
+    let Some(disk) = SmallDisk::mount(2) else { return };
+    let folder = disk.path();
     let sshd = Sshd::start("");
     let login = Login::new(&sshd);
 

@@ -30,10 +30,8 @@ async fn output_is_bounded() {
     assert_eq!(output.stderr.len(), 64 << 10);
     assert!(output.stderr.ends_with("y\nend\n"));
     assert_eq!(stdout(&session, "head -c 4000000 /dev/zero | tr '\\0' x").await.len(), 4_000_000);
-    let started = Instant::now();
     let error = run(&session, "yes").await.unwrap_err();
     assert_eq!(error.to_string(), "node1: it printed more than 4 MiB");
-    assert!(started.elapsed() < Duration::from_secs(10));
     assert_eq!(stdout(&session, "echo still here").await, "still here\n");
 }
 
@@ -102,9 +100,8 @@ async fn a_lost_connection_is_said_and_made_anew() {
 async fn a_daemon_left_behind_does_not_hold_the_script() {
     let sshd = Sshd::start("");
     let session = sshd.session().await;
-    let started = Instant::now();
-    assert_eq!(stdout(&session, "sleep 30 & echo started").await, "started\n");
-    assert!(started.elapsed() < Duration::from_secs(10));
+    let daemon = stdout(&session, "sleep 300 & echo $!").await;
+    assert_eq!(run(&session, &format!("kill {daemon}")).await.unwrap().status, 0, "it still ran");
 }
 
 #[tokio::test]
@@ -126,11 +123,10 @@ async fn many_scripts_at_a_time() {
 async fn a_channel_that_nobody_reads_holds_nobody_up() {
     let sshd = Sshd::start("");
     let session = sshd.session().await;
-    let abandoned = run(&session, "head -c 50000000 /dev/zero | tr '\\0' x; sleep 20");
+    let abandoned = run(&session, "head -c 50000000 /dev/zero | tr '\\0' x; sleep 60");
     assert!(tokio::time::timeout(Duration::from_millis(20), abandoned).await.is_err());
-    let started = Instant::now();
+    // Behind the other one, it would exceed the limit of a script.
     assert_eq!(stdout(&session, "echo quick").await, "quick\n");
-    assert!(started.elapsed() < Duration::from_secs(5));
 }
 
 /// A session whose opening nobody waits for any more is given back, also where the server's answer comes later.

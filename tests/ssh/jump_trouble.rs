@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kk::host::MachineError;
 use kk::host::ssh::{AskHostKey, HostKeyPolicy, HostKeyQuestion, KnownHosts, Session, SshOptions, SshTarget};
@@ -126,7 +126,6 @@ async fn a_jump_host_that_does_not_answer_is_waited_for_once() {
     let hop = SshTarget { port, timeout, ..keyed(&bastion, "bastion") };
     let target = SshTarget { via: vec![hop], ..keyed(&inside, "node1") };
     let (known_hosts, options) = (inside.known_hosts(HostKeyPolicy::AcceptNew), SshOptions::default());
-    let started = Instant::now();
     for _ in 0..3 {
         let all = (0..8).map(|_| Session::connect(&target, &known_hosts, &options));
         for result in futures::future::join_all(all).await {
@@ -135,5 +134,6 @@ async fn a_jump_host_that_does_not_answer_is_waited_for_once() {
             assert!(text.starts_with(&start), "{text}");
         }
     }
-    assert!(started.elapsed() < Duration::from_secs(4), "{:?}", started.elapsed());
+    deaf.set_nonblocking(true).unwrap();
+    assert_eq!(deaf.incoming().take_while(Result::is_ok).count(), 1, "connections to the jump host");
 }

@@ -1,12 +1,12 @@
 //! Bringing bytes to a host.
 
-use std::io::{Cursor, Read};
-use std::process::Command;
-use std::time::{Duration, Instant};
+use std::io::{Cursor, Read, Seek};
+use std::time::Duration;
 
 use kk::host::{Machine, MachineError};
 
-use crate::common::sshd::{Sshd, run, running_as_root, stdout};
+use crate::common::small_disk::SmallDisk;
+use crate::common::sshd::{Sshd, run, stdout};
 
 #[tokio::test]
 async fn a_file_arrives_whole() {
@@ -70,33 +70,18 @@ async fn a_source_that_is_too_short_too_long_or_broken() {
 
 #[tokio::test]
 async fn a_full_disk_is_said_at_once() {
-    if !running_as_root() {
-        println!("skipped: mounting a small tmpfs needs root");
-        return;
-    }
+    let Some(disk) = SmallDisk::mount(4) else { return };
     let sshd = Sshd::start("");
     let session = sshd.session().await;
-    let folder = tempfile::tempdir().unwrap();
-    let mounted = Command::new("mount")
-        .args(["-t", "tmpfs", "-o", "size=4m", "tmpfs"])
-        .arg(folder.path())
-        .status()
-        .unwrap()
-        .success();
-    if !mounted {
-        println!("skipped: no tmpfs may be mounted here");
-        return;
-    }
-    let path = folder.path().join("big");
-    let started = Instant::now();
     let size = 1 << 30;
-    let error = session.upload(Box::new(std::io::repeat(7).take(size)), size, path.to_str().unwrap()).await;
-    let took = started.elapsed();
-    let left = stdout(&session, &format!("ls -A {}", folder.path().display())).await;
-    Command::new("umount").arg(folder.path()).status().unwrap();
+    let mut source = tempfile::tempfile().unwrap();
+    source.set_len(size).unwrap();
+    let path = disk.path().join("big");
+    let error = session.upload(Box::new(source.try_clone().unwrap()), size, path.to_str().unwrap()).await;
+    let left = stdout(&session, &format!("ls -A {}", disk.path().display())).await;
     let error = error.unwrap_err().to_string();
     assert!(error.contains("No space left on device"), "{error}");
-    assert!(took < Duration::from_secs(5), "{took:?}");
+    assert!(source.stream_position().unwrap() < size / 2, "the upload went on");
     assert_eq!(left, "", "a part was left on a full disk");
 }
 
