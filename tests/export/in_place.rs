@@ -2,14 +2,41 @@
 
 use std::fs;
 use std::os::unix::fs::MetadataExt;
+use std::path::Path;
+use std::process::Command;
 use std::time::{Duration, Instant};
 
 use super::fileserver::Fault;
-use super::world::{HELM, HELM_BYTES, World, success};
+use super::world::{HELM, HELM_BYTES, World, failure, success};
 use crate::common::images::noise;
+use crate::common::small_disk::SmallDisk;
 
 fn names(world: &World, file: &str) -> u64 {
     fs::metadata(world.path(file)).unwrap().nlink()
+}
+
+/// An export whose output `one.tar` and whose cache are in this folder.
+fn export_into(world: &World, folder: &Path) -> Command {
+    let mut export = world.kk(&["artifact", "export", "-m", "manifest.yaml", "-o"]);
+    export.arg(folder.join("one.tar")).env("KK_CACHE", folder.join("cache"));
+    export
+}
+
+fn kill_amid_a_download(world: &World, folder: &Path) {
+    world.files.fail(HELM, &[Fault::StallAfter(2_000_000)]);
+    let mut killed = export_into(world, folder).spawn().unwrap();
+    let end = Instant::now() + Duration::from_secs(60);
+    let arrived = || {
+        let parts = fs::read_dir(folder.join("cache/export/parts")).into_iter().flatten().flatten();
+        let notes = parts.filter_map(|part| fs::read_to_string(part.path()).ok());
+        notes.filter_map(|note| note.get(..20)?.parse::<u64>().ok()).max().unwrap_or(0)
+    };
+    while arrived() < 1 << 20 {
+        assert!(Instant::now() < end, "nothing arrived");
+        std::thread::sleep(Duration::from_millis(20));
+    }
+    killed.kill().unwrap();
+    killed.wait().unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -44,20 +71,7 @@ async fn a_first_export_shares_its_bundle_with_the_cache() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_killed_export_goes_on_in_the_same_bundle() {
     let world = World::new().await;
-    world.files.fail(HELM, &[Fault::StallAfter(2_000_000)]);
-    let mut killed = world.kk(&["artifact", "export", "-m", "manifest.yaml", "-o", "one.tar"]).spawn().unwrap();
-    let end = Instant::now() + Duration::from_secs(60);
-    let arrived = || {
-        let parts = fs::read_dir(world.path("cache/export/parts")).into_iter().flatten().flatten();
-        let notes = parts.filter_map(|part| fs::read_to_string(part.path()).ok());
-        notes.filter_map(|note| note.get(..20)?.parse::<u64>().ok()).max().unwrap_or(0)
-    };
-    while arrived() < 1 << 20 {
-        assert!(Instant::now() < end, "nothing arrived");
-        std::thread::sleep(Duration::from_millis(20));
-    }
-    killed.kill().unwrap();
-    killed.wait().unwrap();
+    kill_amid_a_download(&world, &world.path(""));
     assert!(!world.path("one.tar").exists());
 
     world.files.take_log();
@@ -98,4 +112,21 @@ async fn what_the_user_does_to_a_bundle_spoils_no_later_one() {
     success(world.run(&["cache", "prune", "--yes"]));
     assert!(world.read("four.tar") == whole);
     assert_eq!(names(&world, "four.tar"), 1);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_disk_that_ran_full_is_named_and_the_export_goes_on_with_room() {
+    let Some(disk) = SmallDisk::mount(256) else { return };
+    let world = World::new().await;
+    success(world.export(&["-o", "whole.tar"]));
+    kill_amid_a_download(&world, disk.path());
+    let (others, output) = (disk.path().join("others"), disk.path().join("one.tar"));
+    std::io::copy(&mut std::io::repeat(1), &mut fs::File::create(&others).unwrap()).unwrap_err();
+
+    let (_, error) = failure(export_into(&world, disk.path()).output().unwrap());
+    assert!(error.contains(disk.path().to_str().unwrap()) && error.contains("Free some space"), "{error}");
+    assert!(!output.exists());
+    fs::remove_file(others).unwrap();
+    success(export_into(&world, disk.path()).output().unwrap());
+    assert!(fs::read(output).unwrap() == world.read("whole.tar"));
 }
