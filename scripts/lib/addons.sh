@@ -89,7 +89,7 @@ func selected(name string) *v1.Node {
 SELECTED
     rm -rf "$dir/source/vendor" "$dir/source/go.sum"
     printf 'module %s\ngo %s.0\n' $module "${go_version%.*}" >"$dir/source/go.mod"
-    go_build "$dir" "-X main.VERSION=$version" 'netgo osusergo' "$(with_shared "$module $version")
+    go_build "$dir" "-X main.VERSION=$version" '' "$(with_shared "$module $version")
 $source
 $(requires github.com/sirupsen/logrus v1.9.3)
 $(requires github.com/urfave/cli v1.22.17)
@@ -99,14 +99,14 @@ $(requires github.com/pkg/errors v0.9.1)" $module
 
 build_victoria_logs() {
     local version=$1 dir=$2 module=github.com/VictoriaMetrics/VictoriaLogs
-    go_build "$dir" "-X github.com/VictoriaMetrics/VictoriaMetrics/lib/buildinfo.Version=victoria-logs-$version" 'netgo osusergo' \
+    go_build "$dir" "-X github.com/VictoriaMetrics/VictoriaMetrics/lib/buildinfo.Version=victoria-logs-$version" '' \
         "$(requires $module "$version")" $module/app/{victoria-logs,vlagent}
 }
 
 # With its pages, which Debian leaves out and which show the dashboards.
 build_victoria_metrics() {
     local version=$1 dir=$2 module=github.com/VictoriaMetrics/VictoriaMetrics
-    go_build "$dir" "-X $module/lib/buildinfo.Version=victoria-metrics-$version" 'netgo osusergo' \
+    go_build "$dir" "-X $module/lib/buildinfo.Version=victoria-metrics-$version" '' \
         "$(requires $module "$version")" $module/app/victoria-metrics
 }
 

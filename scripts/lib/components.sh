@@ -33,7 +33,7 @@ compile_kubernetes() {
     done
     for package in "${kubernetes_commands[@]}"; do packages+=("k8s.io/kubernetes/cmd/$package"); done
     # In one go: the commands share most of what they are made of.
-    go_build "$dir" "$ldflags" '' "$requirements" "${packages[@]}"
+    go_inlines=yes go_build "$dir" "$ldflags" '' "$requirements" "${packages[@]}"
 }
 
 # The modules that are compiled, with their versions: nobody publishes their programs but as downloads and images.
@@ -90,7 +90,7 @@ build_etcd() {
 compile_etcd() {
     local version=$1 dir=$2 server ctl utl
     read -r server ctl utl <<<"$(etcd_modules_for "$version")"
-    go_build "$dir" "-X go.etcd.io/etcd/api/v3/version.Version=${version#v}" '' \
+    go_inlines=yes go_build "$dir" "-X go.etcd.io/etcd/api/v3/version.Version=${version#v}" '' \
         "$(requires go.etcd.io/etcd/server/v3 "$server"; requires go.etcd.io/etcd/etcdctl/v3 "$ctl"; requires go.etcd.io/etcd/etcdutl/v3 "$utl")" \
         go.etcd.io/etcd/server/v3 go.etcd.io/etcd/etcdctl/v3 go.etcd.io/etcd/etcdutl/v3
     mv "$dir/server" "$dir/etcd"
@@ -121,7 +121,7 @@ build_flannel() {
     local version=$1 dir=$2 module=github.com/flannel-io/flannel backends
     # Nothing here uses them, and their libraries are large, C, or withdrawn.
     backends=$(thinned "$dir" $module "$version" pkg/backend/{tencentvpc,udp,wireguard})
-    go_build "$dir" "-X $module/pkg/version.Version=$version" 'netgo osusergo' "$(with_shared "$module $version")
+    go_build "$dir" "-X $module/pkg/version.Version=$version" '' "$(with_shared "$module $version")
 $backends" $module
     rm -rf "$dir/source"
     mv "$dir/flannel" "$dir/flanneld"

@@ -27,6 +27,7 @@ fetch_go() {
 # go_build DIR LDFLAGS TAGS REQUIREMENTS PACKAGE...
 # Builds PACKAGEs into DIR from a module of our own that requires REQUIREMENTS (lines of a go.mod). A module
 # of our own, because `go install module@version` refuses modules that replace others, and many here do.
+# A tag that the standard library knows, such as netgo, makes Go compile all shared libraries once more.
 go_build() {
     local dir=$1 ldflags=$2 tags=$3 requirements=$4
     shift 4
@@ -37,7 +38,7 @@ go_build() {
         echo "go ${go_version%.*}.0"
         echo "$requirements"
     } >"$work/go.mod"
-    until go_build_once "$work" "$dir" "$ldflags" "$tags" "$@" 2>&1 | tee "$work/said" >&2; do
+    until go_build_once "$work" "$dir" "$ldflags" "$tags" "$@" 2>&1 | tee "$work/said" | sed '/^go: downloading /d' >&2; do
         take_published "$work" || die "$* cannot be built"
     done
     rm -rf "$work"
@@ -46,10 +47,13 @@ go_build() {
 go_build_once() {
     local work=$1 dir=$2 ldflags=$3 tags=$4
     shift 4
+    # Inlining takes the compiler half of its time. Only Go's runtime keeps it, and programs that are busy in a cluster.
+    local flags=(-gcflags 'all=-dwarf=false -l' -gcflags 'runtime=-dwarf=false' -gcflags 'internal/...=-dwarf=false')
+    [[ ! ${go_inlines:-} ]] || flags=(-gcflags 'all=-dwarf=false')
     (
         cd "$work"
-        GOTOOLCHAIN=local GOFLAGS=-mod=mod GOWORK=off CGO_ENABLED=${CGO_ENABLED:-0} \
-            "$go" build -trimpath -buildvcs=false -tags "$tags" -ldflags "-s -w $ldflags" -o "$dir/" "$@"
+        GOGC=400 GOMEMLIMIT=2GiB GOTOOLCHAIN=local GOFLAGS=-mod=mod GOWORK=off CGO_ENABLED=${CGO_ENABLED:-0} \
+            "$go" build -trimpath -buildvcs=false "${flags[@]}" -tags "$tags" -ldflags "-s -w $ldflags" -o "$dir/" "$@"
     )
 }
 
