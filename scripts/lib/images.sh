@@ -8,8 +8,9 @@ base_packages=(iptables nftables conntrack ipset iproute2 kmod ca-certificates)
 write_layer() {
     local root=$1 dir=$2
     pack_root "$root" >"$dir/layer.tar"
-    sha256sum <"$dir/layer.tar" | cut -d' ' -f1 >"$dir/diff-id"
-    gzip -n -1 "$dir/layer.tar"
+    sha256_hex <"$dir/layer.tar" >"$dir/diff-id"
+    igzip -n -2 <"$dir/layer.tar" >"$dir/layer.tar.gz"
+    rm "$dir/layer.tar"
 }
 
 # The Debian that kube-proxy, flannel, haproxy and nginx have in common.
@@ -85,7 +86,7 @@ build_static_layer() {
 # add_blob LAYOUT FILE MEDIA_TYPE: puts FILE into the layout and prints its descriptor.
 add_blob() {
     local digest
-    digest=$(sha256sum <"$2" | cut -d' ' -f1)
+    digest=$(sha256_hex <"$2")
     mkdir -p "$1/blobs/sha256"
     ln -f "$2" "$1/blobs/sha256/$digest" 2>/dev/null || cp "$2" "$1/blobs/sha256/$digest"
     jq -cn --arg type "$3" --arg digest "sha256:$digest" --argjson size "$(stat -c %s "$2")" \

@@ -33,6 +33,9 @@ need_packages() {
     [[ ! $failed ]] || die "apt could not install ${missing[*]}: see $(log_file apt)"
 }
 
+# The SHA-256 of standard input. OpenSSL uses the processor's vector or SHA instructions, and Debian 12's sha256sum does not.
+sha256_hex() { openssl dgst -sha256 -r | cut -d' ' -f1; }
+
 cache_dir() { printf '%s\n' "${KK_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/kk}/upstream"; }
 
 # Two builds at once would do everything twice, and take each other's leftovers away: the second one waits, and finds what the

@@ -14,7 +14,7 @@ publish() {
     mv "$target.part" "$target"
 }
 
-hex_of() { sha256sum <"$(www_dir)/$1" | cut -d' ' -f1; }
+hex_of() { sha256_hex <"$(www_dir)/$1"; }
 bare_hex() { hex_of "$1" | tr -d '\n'; }
 checksum_line() { printf '%s  %s\n' "$(hex_of "$1")" "$(basename "$1")"; }
 
@@ -22,7 +22,7 @@ checksum_line() { printf '%s  %s\n' "$(hex_of "$1")" "$(basename "$1")"; }
 tgz() {
     local dir=$1
     shift
-    tar -C "$dir" --format=gnu --sort=name --mtime=@1704067200 --owner=0 --group=0 --numeric-owner -c "$@" | gzip -n -1
+    tar -C "$dir" --format=gnu --sort=name --mtime=@1704067200 --owner=0 --group=0 --numeric-owner -c "$@" | igzip -n -2
 }
 
 # tgz_under FOLDER DIR FILE...: the same, with FILEs of DIR in a FOLDER.
@@ -31,7 +31,7 @@ tgz_under() {
     shift 2
     for file; do names+=("./$file"); done
     tar -C "$dir" --format=gnu --sort=name --mtime=@1704067200 --owner=0 --group=0 --numeric-owner \
-        --transform="s,^\./,$folder/," -c "${names[@]}" | gzip -n -1
+        --transform="s,^\./,$folder/," -c "${names[@]}" | igzip -n -2
 }
 
 publish_etcd() {

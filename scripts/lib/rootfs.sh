@@ -39,7 +39,7 @@ add_packages() {
     {
         apt_of bookworm -o "Dir::State::status=$root/var/lib/dpkg/status" -o "Dir::Cache::archives=$archives" \
             --download-only --no-install-recommends -y install "$@" &&
-            chroot "$root" sh -c 'DEBIAN_FRONTEND=noninteractive dpkg --install /var/cache/apt/added/*.deb'
+            chroot "$root" sh -c 'DEBIAN_FRONTEND=noninteractive dpkg --force-unsafe-io --install /var/cache/apt/added/*.deb'
     } >>"$(log_file packages)" 2>&1 || die "$* cannot be installed: see $(log_file packages)"
     rm -rf "$archives" "$root"/var/log/* "$root"/var/lib/dpkg/*-old "$root"/dev/*
 }
