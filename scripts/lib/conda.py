@@ -1,6 +1,7 @@
 """Unpacks packages of conda-forge: conda.py FOLDER CACHE PACKAGE=VERSION..."""
 
 import asyncio
+import os
 import sys
 
 from rattler import VirtualPackage, install, solve
@@ -14,3 +15,6 @@ async def main(folder: str, cache: str, specs: list[str]) -> None:
 
 
 asyncio.run(main(sys.argv[1], sys.argv[2], sys.argv[3:]))
+# Threads of the library are still running, and can crash the interpreter while it shuts down.
+sys.stdout.flush()
+os._exit(0)
