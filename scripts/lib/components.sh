@@ -56,11 +56,7 @@ with_shared() {
         while read -r module version; do printf 'require %s %s\n' "$module" "$(source_version "$module" "$version")"; done
 }
 
-build_containerd() {
-    local suite=forky
-    [[ $1 != v1.7.* ]] || suite=trixie
-    debian_programs "$2" $suite containerd usr/bin/{containerd,containerd-shim-runc-v2,ctr}:
-}
+build_containerd() { debian_programs "$2" forky containerd usr/bin/{containerd,containerd-shim-runc-v2,ctr}:; }
 
 # Of the hosts' own Debian, as it needs the libseccomp that they have.
 build_runc() { debian_programs "$2" bookworm runc usr/sbin/runc:; }

@@ -68,11 +68,9 @@ cri_dockerd_version=v0.4.3
 # Later ones are not published as modules. It has known flaws, and is for tests alone.
 kube_router_version=v2.1.0
 
-# The last line of KubeKey that makes clusters for kk to adopt, the newest release of Kubernetes that it knows, and the images and the
-# containerd of its time.
+# The last line of KubeKey that makes clusters for kk to adopt, the newest release of Kubernetes that it knows, and the images of its time.
 kubekey_version=v3.1.12
 kubekey_kubernetes=v1.33.4
-containerd_1_version=v1.7.24
 node_cache_version=1.22.20
 kubekey_calico_version=v3.27.4
 

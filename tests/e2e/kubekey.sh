@@ -177,6 +177,7 @@ run_cluster() {
     done
 }
 
+[[ -x ${KK_E2E_KUBEKEY:-}/kk ]] || fail "KK_E2E_KUBEKEY must name a folder with kk of KubeKey $kubekey_version: see tests/e2e/run --help"
 manifest_addons=''
 prepare
 bundle=$work/kubekey-cluster.tar.gz

@@ -109,7 +109,7 @@ kubekey() {
 kubekey_cluster() {
     local host
     for host in node1 node2 node3; do kubekey_host "$host"; done
-    tar -C "$(built kubekey "$kubekey_version")" -c . | on node1 sh -c 'mkdir -p /opt/kubekey && tar -x -C /opt/kubekey'
+    tar -C "$KK_E2E_KUBEKEY" -c . | on node1 sh -c 'mkdir -p /opt/kubekey && tar -x -C /opt/kubekey'
     # On the host it lies where the file names it.
     # shellcheck disable=SC2016,SC2094
     on node1 sh -c 'umask 077; mkdir -p "$(dirname "$1")"; cat >"$1"' sh "$state/id_ed25519" <"$state/id_ed25519"
