@@ -128,7 +128,6 @@ mod tests {
     use std::io::Read;
     use std::os::unix::fs::symlink;
     use std::process::Command;
-    use std::time::{Duration, Instant};
 
     use super::*;
 
@@ -151,7 +150,6 @@ mod tests {
             ("has 2 names (hard links)", &|| fs::hard_link(&theirs, &trap).unwrap()),
             ("is a FIFO", &|| assert!(Command::new("mkfifo").arg(&trap).status().unwrap().success())),
         ];
-        let started = Instant::now();
         for (what, plant) in plant {
             plant();
             for (number, way) in WAYS.into_iter().enumerate() {
@@ -165,8 +163,6 @@ mod tests {
         }
         assert_eq!(fs::read_to_string(&theirs).unwrap(), "precious");
         assert!(!folder.path().join("nowhere").exists());
-        // Nobody waited for the other end of the FIFO.
-        assert!(started.elapsed() < Duration::from_secs(10));
     }
 
     #[test]

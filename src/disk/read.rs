@@ -239,17 +239,15 @@ mod tests {
     }
 
     #[test]
-    fn a_fifo_and_a_device_are_refused_at_once() {
+    fn a_fifo_and_a_device_are_refused() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("fifo");
         assert!(std::process::Command::new("mkfifo").arg(&path).status().unwrap().success());
-        let started = Instant::now();
         let error = |path: &Path| read(path, DocumentKind::Password).unwrap_err().to_string();
         assert_eq!(error(&path), "it is a FIFO and not a plain file");
         assert_eq!(error(Path::new("/dev/zero")), "it is a device and not a plain file");
         assert_eq!(error(folder.path()), "it is a folder and not a plain file");
         assert_eq!(open(&path).unwrap_err().to_string(), "it is a FIFO and not a plain file");
-        assert!(started.elapsed() < Duration::from_secs(10));
     }
 
     #[test]

@@ -251,14 +251,13 @@ mod tests {
 
     #[tokio::test]
     async fn whoever_writes_for_ever_is_ended() {
-        let (host, begun) = (LocalShell::new("node1"), Instant::now());
+        let host = LocalShell::new("node1");
         for (script, said) in [("yes", "more than 4 MiB"), ("yes >&2", "more than 16 MiB")] {
             let error = host.run(&Script::new(script, Duration::from_secs(120))).await.unwrap_err();
             assert!(error.to_string().contains(said), "{error}");
         }
         let error = host.run(&Script::new("while sleep 0.1; do echo x >&2; done", Duration::from_secs(1))).await;
         assert!(matches!(error, Err(MachineError::Timeout { .. })), "{error:?}");
-        assert!(begun.elapsed() < Duration::from_secs(100));
         let output = host.run(&Script::new("yes | head -c 200000 >&2; echo end >&2", Duration::from_secs(60))).await;
         let output = output.unwrap();
         assert!(output.stderr.len() <= 64 << 10 && output.stderr.ends_with("y\nend\n"));

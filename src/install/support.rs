@@ -67,25 +67,24 @@ fn bounded(commands: &str, seconds: u64) -> String {
 
 #[cfg(test)]
 mod tests {
-    use std::time::Instant;
-
     use super::*;
     use crate::host::local::LocalShell;
     use crate::host::{Machine, Script};
 
     #[tokio::test]
     async fn commands_that_never_end_are_ended_and_their_words_kept() {
-        let (host, begun) = (LocalShell::new("node1"), Instant::now());
+        let host = LocalShell::new("node1");
         let run = async |commands: &str, seconds| {
             let script = Script::new(bounded(commands, seconds), Duration::from_secs(100));
             host.run(&script).await.unwrap().stdout
         };
         assert_eq!(run("echo \"it's\" >&2; sleep 600", 1).await, "it's\n");
         assert_eq!(run("(while :; do sleep 1; done) & echo begun; wait", 1).await, "begun\n");
-        let endless = run("yes >&2", 80).await;
+        // Its own limit lies behind that of the script, so its size alone can end it in time.
+        let endless = run("yes >&2", 600).await;
         assert!(endless.len() == KEPT && endless.ends_with("y\n"), "{}", endless.len());
-        assert!(begun.elapsed() < Duration::from_secs(60));
     }
+
     use crate::cluster::{ClusterFile, filled};
 
     fn cluster() -> Cluster {

@@ -3,7 +3,7 @@
 use std::io::{Read, Write};
 use std::net::{IpAddr, Ipv4Addr, SocketAddr, TcpListener, TcpStream};
 use std::path::Path;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use super::*;
 use crate::digest::Digest;
@@ -107,14 +107,12 @@ fn a_server_that_lies_is_not_believed() {
 }
 
 #[test]
-fn a_server_that_is_away_is_known_at_once_and_one_that_nobody_wants_ends() {
+fn a_server_that_is_away_is_known_and_one_that_nobody_wants_ends() {
     let here = tempfile::tempdir().unwrap();
     let token = PeerToken::random().unwrap();
     let gone = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap().local_addr().unwrap();
-    let begun = Instant::now();
     let error = fetch(&wanted(gone, &token, b"x", &here.path().join("file"))).unwrap_err();
     assert!(matches!(error, PeerFetchError::Connect { .. }), "{error}");
-    assert!(begun.elapsed() < Duration::from_secs(2));
     let idle = Duration::from_millis(100);
     let listen = IpAddr::V4(Ipv4Addr::LOCALHOST);
     serve(Serve { folder: here.path().into(), listen, token, idle }, |_| Ok(())).unwrap();

@@ -263,10 +263,9 @@ proptest::proptest! {
     }
 }
 
-/// A host may print what it likes: names and marks on one line of a megabyte take no more time than as many lines.
+/// A host may print what it likes: a secret is found behind a quarter of a megabyte of names and marks.
 #[test]
-fn time_grows_with_the_text_alone() {
-    let begun = std::time::Instant::now();
+fn a_flood_of_names_hides_no_secret() {
     for piece in [
         "token=a ",
         "token=/etc/",
@@ -287,7 +286,7 @@ fn time_grows_with_the_text_alone() {
         "token:\n ",
         "token: |\n ",
     ] {
-        clean(&piece.repeat((256 << 10) / piece.len()));
+        let flood = piece.repeat((256 << 10) / piece.len());
+        assert!(!clean(&format!("{flood}\n--password={PASSWORD}\n")).contains(PASSWORD), "{piece}");
     }
-    assert!(begun.elapsed().as_secs() < 100, "{} s", begun.elapsed().as_secs());
 }

@@ -127,18 +127,17 @@ async fn who_takes_nothing_leaves_room_for_others() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn who_takes_nothing_makes_way_within_seconds() {
-    // There is memory for two bodies, and two of the same client hold it.
-    let serving = Serving::start(ServerLimits { memory: 6 << 20, ..ServerLimits::default() }).await;
+async fn who_takes_nothing_makes_way_for_who_waits() {
+    // There is memory for two bodies, and two of the same client hold it. Their slowness alone would not end them.
+    let taken = LeastRate { bytes: 1, window: END * 10 };
+    let serving = Serving::start(ServerLimits { memory: 6 << 20, taken, ..ServerLimits::default() }).await;
     let mut idle = Vec::new();
     for _ in 0..2 {
         let mut stream = serving.ask(2, &serving.blob).await;
         assert!(begin(&mut stream).await.starts_with("HTTP/1.1 200"));
         idle.push(stream);
     }
-    let begun = std::time::Instant::now();
     assert!(begin(&mut serving.ask(2, &serving.blob).await).await.starts_with("HTTP/1.1 200"));
-    assert!(begun.elapsed() < Duration::from_secs(30), "{:?}", begun.elapsed());
 }
 
 #[tokio::test(flavor = "multi_thread")]

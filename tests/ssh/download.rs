@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 use std::sync::{Arc, Mutex};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kk::digest::Digest;
 use kk::host::{Machine, MachineError};
@@ -82,12 +82,11 @@ async fn a_sink_that_fails_ends_it_and_the_session_goes_on() {
     let sshd = Sshd::start("");
     let session = sshd.session().await;
     let folder = tempfile::tempdir().unwrap();
-    let path = folder.path().join("sparse");
-    std::fs::File::create(&path).unwrap().set_len(4 << 30).unwrap();
-    let started = Instant::now();
-    let error = session.download(path.to_str().unwrap(), 4 << 30, Box::new(Full(0))).await.unwrap_err();
+    // More than could be sent to its end.
+    let (path, size) = (folder.path().join("sparse"), 1 << 40);
+    std::fs::File::create(&path).unwrap().set_len(size).unwrap();
+    let error = session.download(path.to_str().unwrap(), size, Box::new(Full(0))).await.unwrap_err();
     assert!(error.to_string().ends_with("failed: No space left on device"), "{error}");
-    assert!(started.elapsed() < Duration::from_secs(10));
     assert_eq!(stdout(&session, "echo again").await, "again\n");
 }
 

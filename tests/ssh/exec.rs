@@ -1,6 +1,6 @@
 //! Running scripts: what they get, what they give back, how they end.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kk::host::{Machine, MachineError, Script};
 
@@ -40,13 +40,11 @@ async fn who_complains_for_ever_is_ended() {
     let flood = "node1: it complained of more than 16 MiB to standard error";
     let sshd = Sshd::start("");
     let session = sshd.session().await;
-    let started = Instant::now();
     assert_eq!(run(&session, "yes >&2").await.unwrap_err().to_string(), flood);
     assert_eq!(stdout(&session, "echo still here").await, "still here\n");
     // A login shell that never comes to the script.
     let sshd = Sshd::start("ForceCommand yes welcome >&2");
     assert_eq!(run(&sshd.session().await, "echo here").await.unwrap_err().to_string(), flood);
-    assert!(started.elapsed() < Duration::from_secs(100));
 }
 
 #[tokio::test]

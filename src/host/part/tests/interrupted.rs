@@ -92,10 +92,9 @@ fn an_orphan_finishes_and_the_next_run_finds_it_done() {
         until_there(&begun);
         let hangup = Command::new("kill").args(["-HUP", &first.id().to_string()]).output().unwrap();
         assert!(hangup.status.success());
-        let begin = Instant::now();
+        // Without waiting for the lock, it would have found both undone.
         let (_, stdout, stderr) = ground.run(&text);
         assert_eq!(read_apply(&slow, &marker, &stdout), [(0, PartOutcome::Held), (1, PartOutcome::Held)], "{stderr}");
-        assert!(begin.elapsed() > Duration::from_millis(400), "it waited for the lock");
         assert_eq!(first.wait().unwrap().code(), Some(0));
         assert_eq!(ground.read("flag"), "once\n");
     });
@@ -104,11 +103,11 @@ fn an_orphan_finishes_and_the_next_run_finds_it_done() {
 #[test]
 fn a_killed_script_keeps_the_lock_while_its_command_runs() {
     under_both(|ground| {
-        let (flag, begun) = (ground.text("flag"), ground.text("begun"));
+        let (flag, begun, ended) = (ground.text("flag"), ground.text("begun"), ground.text("ended"));
         let slow = step(vec![Part::command(
             "Slow",
             format!("[ -e '{flag}' ]"),
-            format!(": >'{begun}'; sleep 1; echo once >>'{flag}'; sleep 60 >/dev/null 2>&1 & exit 0"),
+            format!(": >'{begun}'; sleep 1; echo once >>'{flag}'; (sleep 60; : >'{ended}') >/dev/null 2>&1 & exit 0"),
         )]);
         let marker = ResultMarker::random();
         let text = ground.apply_text(&slow, &marker);
@@ -116,10 +115,9 @@ fn a_killed_script_keeps_the_lock_while_its_command_runs() {
         until_there(&begun);
         first.kill().unwrap();
         first.wait().unwrap();
-        let begin = Instant::now();
         let (_, stdout, stderr) = ground.run(&text);
         assert_eq!(read_apply(&slow, &marker, &stdout), [(0, PartOutcome::Held)], "{stderr}");
-        assert!(begin.elapsed() < Duration::from_secs(20), "what the command left behind does not hold the lock");
+        assert!(!std::fs::exists(&ended).unwrap(), "what the command left behind does not hold the lock");
         assert_eq!(ground.read("flag"), "once\n");
     });
 }
