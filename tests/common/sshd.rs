@@ -151,8 +151,9 @@ impl SystemUser {
             println!("skipped: making a system user for the test needs root");
             return None;
         }
-        let _turn = USERS.lock().unwrap_or_else(|error| error.into_inner());
         let user = Self { name: format!("kk-test-{suffix}") };
+        // After the user, so that a panic lets go of it before the user's drop takes it.
+        let _turn = USERS.lock().unwrap_or_else(|error| error.into_inner());
         let _ = Command::new("userdel").args(["-r", &user.name]).stderr(Stdio::null()).status();
         assert!(Command::new("useradd").args(["-m", "-s", "/bin/bash", &user.name]).status().unwrap().success());
         let mut chpasswd = Command::new("chpasswd").stdin(Stdio::piped()).spawn().unwrap();
