@@ -267,6 +267,8 @@ messages:
   "{} is listed twice, with different architectures": "{} 重复列出，且架构不同"
   "the export was interrupted": 导出被中断
   "kk {version} for {arch} is not this program ({OWN_VERSION} for {}): name its file with --kk {arch}=PATH": "{arch} 的 kk {version} 不是当前程序（{} 的 {OWN_VERSION}）：请用 --kk {arch}=路径 指定文件"
+  "{path} is packed as kk for {arch}, and is no Linux program for {arch}. Alerts to chat groups and nodes with Docker will not work. Name the right file with --kk {arch}=PATH.": "{path} 被打包为 {arch} 的 kk，但它不是 {arch} 的 Linux 程序。群聊告警和使用 Docker 的节点将无法工作。请用 --kk {arch}=路径 指定正确的文件。"
+  "{path} is packed as kk for {arch}, and is not a static program. Alerts to chat groups will not work, and hosts may lack its libraries. Name the program of a release with --kk {arch}=PATH, or build kk for a musl target.": "{path} 被打包为 {arch} 的 kk，但它不是静态链接的程序。群聊告警将无法工作，主机上也可能缺少它依赖的库。请用 --kk {arch}=路径 指定发布版的程序，或者用 musl 目标编译 kk。"
   "kk {version} for {arch}: {} cannot be packed: {error}": "{arch} 的 kk {version}：无法打包 {}：{error}"
   "chart {} {}": chart {} {}
   "component {} {} for {}": "{2} 的组件 {0} {1}"

@@ -26,6 +26,7 @@ pub mod lock;
 mod manifest_source;
 mod own_helm;
 mod own_program;
+mod own_program_fit;
 mod pack;
 mod prepare;
 mod progress;

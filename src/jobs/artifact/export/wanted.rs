@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use super::files::{self, CarriedFile};
 use super::images::{self, WantedImage};
 use super::manifest_source::ManifestSource;
-use super::own_program;
+use super::{own_program, own_program_fit};
 use crate::bundle::inventory::KubernetesNeeds;
 use crate::catalog::{Catalog, CatalogError, Location};
 use crate::event::{Event, Events};
@@ -97,7 +97,8 @@ impl WantedContent {
         let kubernetes = releases(&components, catalog, events);
         let own_image = images::of_addons(source).find(|image| preset::is_own_image(image)).cloned();
         let originals = originals(&images, catalog);
-        for message in without_images(&kubernetes, &images, &originals).into_iter().chain(outdated(&components)) {
+        let doubts = without_images(&kubernetes, &images, &originals).into_iter().chain(outdated(&components));
+        for message in doubts.chain(own_program_fit::warnings(&components)) {
             events.emit(Event::Warning { message });
         }
         let signatures = spec.signatures.clone();
