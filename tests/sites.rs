@@ -92,6 +92,14 @@ fn the_guide_for_vendors() {
     run(&folder, "kk sites take newer.txt");
     assert!(run(&folder, "kk sites export -m manifest.yaml -o again").contains("nothing new"));
 
+    // The hosts of a site may be of another architecture than the vendor's machine.
+    let kk = concat!("{arches: [amd64, arm64], components: {kk: {version: v", env!("CARGO_PKG_VERSION"), "}}}");
+    let head = "apiVersion: kubekey.kubesphere.io/v1alpha2\nkind: Manifest\nmetadata: {name: tools}";
+    write(&folder, "tools.yaml", &format!("{head}\nspec: {kk}\n"));
+    run(&folder, "kk sites export -m tools.yaml -o tools --site east-1 --kk amd64=notes.txt --kk arm64=notes.txt");
+    let tools = fs::read_dir(folder.path().join("tools")).unwrap().next().unwrap().unwrap().path();
+    assert!(Bundle::open(&tools).unwrap().inventory().component("kk", "arm64").is_some());
+
     run(&folder, "kk sites -o sites.html");
     assert!(fs::read_to_string(folder.path().join("sites.html")).unwrap().contains("east-1"));
 

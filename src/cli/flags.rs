@@ -1,5 +1,6 @@
 //! Flags that many commands have; those of commands that reach hosts are in [`super::hosts`].
 
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -39,6 +40,27 @@ pub struct SiteArtifactFlag {
     /// release of the cluster file
     #[arg(short = 'a', long, value_name = "PATH")]
     pub artifact: Vec<PathBuf>,
+}
+
+/// Files that are packed as `kk` in place of the program that runs.
+#[derive(clap::Args, Clone, Debug)]
+pub struct ExecutablesFlag {
+    /// Pack this file as kk for an architecture, if the manifest names kk; may be repeated
+    #[arg(long = "kk", value_name = "ARCH=PATH", value_parser = executable)]
+    executables: Vec<(String, PathBuf)>,
+}
+
+impl ExecutablesFlag {
+    pub fn by_arch(self) -> BTreeMap<String, PathBuf> {
+        self.executables.into_iter().collect()
+    }
+}
+
+fn executable(text: &str) -> Result<(String, PathBuf), String> {
+    match text.split_once('=') {
+        Some((arch @ ("amd64" | "arm64"), path)) if !path.is_empty() => Ok((arch.to_owned(), path.into())),
+        _ => Err("write amd64=PATH or arm64=PATH".to_owned()),
+    }
 }
 
 /// Where the passphrase of a key comes from.

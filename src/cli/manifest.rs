@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::Subcommand;
 
-use super::{Context, OutputFlag};
+use super::{Context, ExecutablesFlag, OutputFlag};
 use crate::jobs::JobError;
 use crate::jobs::artifact::export::{ExportInputs, find_images, lock};
 use crate::{say, ui};
@@ -91,9 +91,8 @@ pub struct ManifestLockArgs {
     /// Catalog of components to use instead of the built-in one
     #[arg(long, value_name = "FILE")]
     pub catalog: Option<PathBuf>,
-    /// Pack this file as kk for an architecture, if the manifest names kk; may be repeated
-    #[arg(long = "kk", value_name = "ARCH=PATH", value_parser = crate::cli::artifact::executable)]
-    pub executables: Vec<(String, PathBuf)>,
+    #[command(flatten)]
+    pub executables: ExecutablesFlag,
     #[command(flatten)]
     pub output: OutputFlag,
 }
@@ -106,7 +105,7 @@ fn lock(args: ManifestLockArgs) -> Result<(), JobError> {
         mirrors: args.mirrors,
         update_lock: args.update_lock,
         catalog: args.catalog,
-        executables: args.executables.into_iter().collect(),
+        executables: args.executables.by_arch(),
         cache: None,
     };
     let options = lock::LockOptions { inputs, check: args.check };

@@ -50,7 +50,7 @@ use std::process::ExitCode;
 use clap::{Parser, Subcommand, ValueEnum};
 use log::LevelFilter;
 
-pub use flags::{ArtifactFlag, OutputFlag, OutputFormat, PassphraseFlag, SiteArtifactFlag};
+pub use flags::{ArtifactFlag, ExecutablesFlag, OutputFlag, OutputFormat, PassphraseFlag, SiteArtifactFlag};
 
 use crate::debug_log;
 use crate::disk;

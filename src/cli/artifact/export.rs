@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::ValueEnum;
 
-use crate::cli::{Context, OutputFormat, PassphraseFlag};
+use crate::cli::{Context, ExecutablesFlag, OutputFormat, PassphraseFlag};
 use crate::jobs::JobError;
 use crate::jobs::artifact::export;
 use crate::jobs::artifact::sign::Signing;
@@ -48,9 +48,8 @@ pub struct Args {
     /// Run kk artifact check for this cluster file before anything is written
     #[arg(short = 'f', long = "filename", value_name = "FILE")]
     pub filename: Option<PathBuf>,
-    /// Pack this file as kk for an architecture, if the manifest names kk; may be repeated
-    #[arg(long = "kk", value_name = "ARCH=PATH", value_parser = executable)]
-    pub executables: Vec<(String, PathBuf)>,
+    #[command(flatten)]
+    pub executables: ExecutablesFlag,
     /// Sign the bundle with this key, as kk artifact sign does
     #[arg(long, value_name = "FILE")]
     pub sign_key: Option<PathBuf>,
@@ -107,7 +106,7 @@ pub fn run(args: Args) -> Result<(), JobError> {
         mirrors: args.mirrors,
         update_lock: args.update_lock,
         catalog: args.catalog,
-        executables: args.executables.into_iter().collect(),
+        executables: args.executables.by_arch(),
         cache: None,
     };
     let options = export::ExportOptions {
@@ -140,11 +139,4 @@ pub fn run(args: Args) -> Result<(), JobError> {
         "{path}: {size}, {components} components, {images} images ({blobs} blobs), in {took}\ndigest {digest}",
         "{path}: {size}，{components} 个组件，{images} 个镜像（{blobs} 个 blob），用时 {took}\ndigest {digest}"
     ))
-}
-
-pub(in crate::cli) fn executable(text: &str) -> Result<(String, PathBuf), String> {
-    match text.split_once('=') {
-        Some((arch @ ("amd64" | "arm64"), path)) if !path.is_empty() => Ok((arch.to_owned(), path.into())),
-        _ => Err("write amd64=PATH or arm64=PATH".to_owned()),
-    }
 }

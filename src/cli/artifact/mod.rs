@@ -18,8 +18,6 @@ mod verify;
 
 use clap::Subcommand;
 
-pub(super) use export::executable;
-
 use crate::jobs::JobError;
 
 /// Make, check and inspect bundles

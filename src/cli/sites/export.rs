@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use clap::ValueEnum;
 
 use super::SitesFlag;
-use crate::cli::{Context, OutputFlag, PassphraseFlag};
+use crate::cli::{Context, ExecutablesFlag, OutputFlag, PassphraseFlag};
 use crate::jobs::JobError;
 use crate::jobs::artifact::export::{self, ExportInputs};
 use crate::jobs::artifact::sign::Signing;
@@ -39,6 +39,8 @@ pub struct Args {
     /// Catalog of components to use instead of the built-in one
     #[arg(long, value_name = "FILE")]
     catalog: Option<PathBuf>,
+    #[command(flatten)]
+    executables: ExecutablesFlag,
     /// Sign the bundles with this key, as kk artifact sign does
     #[arg(long, value_name = "FILE")]
     sign_key: Option<PathBuf>,
@@ -82,7 +84,7 @@ pub fn run(args: Args) -> Result<(), JobError> {
         mirrors: args.mirrors,
         update_lock: false,
         catalog: args.catalog,
-        executables: Default::default(),
+        executables: args.executables.by_arch(),
         cache: None,
     };
     let export = export::ExportOptions {
