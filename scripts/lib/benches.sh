@@ -45,54 +45,47 @@ stock_gather_six() {
 share() {
     export -f bench_dir world_dir work_dir image_name kk_export kk_import kk_push stock_gather stock_gather_six stock_push sha256_of_pieces \
         stock_push_to_harbor kk_push_to_harbor
-    export size kk images programs source_registry target_registry file_server
+    export kk images programs source_registry target_registry file_server
 }
 in_bash=(bash -euo pipefail -c '"$@"' bash)
 
+# Both sides in turns, so that a slow minute of the machine counts for both.
 bench_export() {
     local run dir
-    dir=$(work_dir)/stock
-    if [[ $size == 1.5G ]]; then
-        for ((run = 0; run < runs; run++)); do
-            rm -rf "$dir"
-            settle
-            timed stock-gather "${in_bash[@]}" stock_gather "$dir"
-            settle
-            timed stock-targz tar czf "$(work_dir)/stock.tar.gz" -C "$dir" .
-            rm -f "$(work_dir)/stock.tar.gz"
-            settle
-            timed stock-tar tar cf "$(work_dir)/stock.tar" -C "$dir" .
-            rm -f "$(work_dir)/stock.tar"
-        done
-        for ((run = 0; run < runs; run++)); do
-            rm -rf "$(work_dir)/six"
-            settle
-            timed six-gather "${in_bash[@]}" stock_gather_six "$(work_dir)/six"
-            settle
-            timed six-tar tar cf "$(work_dir)/six.tar" -C "$(work_dir)/six" .
-            rm -rf "$(work_dir)/six.tar" "$(work_dir)/six"
-        done
-        for ((run = 0; run < runs; run++)); do time_export kk-targz tar.gz; done
-    fi
-    for ((run = 0; run < runs; run++)); do time_export kk-tar tar; done
-    if [[ $size == 1.5G ]]; then
-        local gather tar targz
-        for column in 1 2; do
-            gather=$(median stock-gather $column) tar=$(median stock-tar $column) targz=$(median stock-targz $column)
-            local what=(x wall processor)
-            at_least "export to .tar.gz, skopeo copy and tar czf: ${what[column]} time" "$(median kk-targz $column)" \
-                "$(calculate "$gather + $targz")" s 8
-            if [[ $column == 1 ]]; then
-                at_least "export to .tar, skopeo copy and tar cf: wall time" "$(median kk-tar 1)" "$(calculate "$gather + $tar")" s 1.5
-            fi
-        done
-        at_least "export to .tar, six of skopeo at once and tar cf: wall time" "$(median kk-tar 1)" \
-            "$(calculate "$(median six-gather 1) + $(median six-tar 1)")" s 2
-        add_memory "export to .tar.gz" "$(most kk-targz 3)" 64
-    fi
+    dir=$(work_dir)/six
+    for ((run = 0; run < runs; run++)); do
+        settle
+        timed six-gather "${in_bash[@]}" stock_gather_six "$dir"
+        settle
+        timed six-tar tar cf "$dir.tar" -C "$dir" .
+        rm -rf "$dir.tar" "$dir"
+        time_export kk-tar tar
+    done
+    at_least "export to .tar, six of skopeo at once and tar cf: wall time" "$(median kk-tar 1)" \
+        "$(calculate "$(median six-gather 1) + $(median six-tar 1)")" s 2
+    add_row "export to .tar: processor time" "$(median kk-tar 2) s" "$(calculate "$(median six-gather 2) + $(median six-tar 2)") s" "" "" ""
     add_memory "export to .tar" "$(most kk-tar 3)" 64
-    # The stock layout is what push pushes from on the other side.
     rm -rf "$(work_dir)/cache"
+}
+
+bench_compressed() {
+    local run dir column what=(x wall processor)
+    dir=$(work_dir)/stock
+    for ((run = 0; run < runs; run++)); do
+        rm -rf "$dir"
+        settle
+        timed stock-gather "${in_bash[@]}" stock_gather "$dir"
+        settle
+        timed stock-targz tar czf "$dir.tar.gz" -C "$dir" .
+        rm -f "$dir.tar.gz"
+        time_export kk-targz tar.gz
+    done
+    for column in 1 2; do
+        at_least "export to .tar.gz, skopeo copy and tar czf: ${what[column]} time" "$(median kk-targz $column)" \
+            "$(calculate "$(median stock-gather $column) + $(median stock-targz $column)")" s 8
+    done
+    add_memory "export to .tar.gz" "$(most kk-targz 3)" 64
+    rm -rf "$(work_dir)/cache" "$(bundle tar.gz)"
 }
 
 # One export into an empty cache.
@@ -109,38 +102,21 @@ ensure_bundle() {
     [[ -e $(bundle tar) ]] || kk_export "$source_registry" "$(fresh_manifest manifest.yaml)" "$(bundle tar)" >/dev/null 2>&1
 }
 
-# One at a time and sixteen at once: the same bytes.
-bench_concurrency() {
-    local manifest same=yes number
-    manifest=$(fresh_manifest manifest.yaml)
-    for number in 1 16; do
-        rm -rf "$(work_dir)/cache"
-        kk_export "$source_registry" "$manifest" "$(work_dir)/by-$number.tar.gz" --concurrency "$number" >/dev/null 2>&1
-    done
-    cmp "$(work_dir)/by-1.tar.gz" "$(work_dir)/by-16.tar.gz" || same=no
-    holds "two exports of one lock, one and sixteen at a time: cmp" "$([[ $same == yes ]] && echo equal || echo different)" $same
-    rm -f "$(work_dir)"/by-*.tar.gz
-}
-
 bench_verify() {
     local run file
     ensure_bundle
     file=$(bundle tar)
-    if [[ $size == 1.5G ]]; then split --number="$(nproc)" "$file" "$(work_dir)/piece-"; fi
+    split --number="$(nproc)" "$file" "$(work_dir)/piece-"
     settle
     for ((run = 0; run < runs; run++)); do
         cat "$file" >/dev/null
         timed verify "$kk" artifact verify -a "$file"
         timed verify-sha256 "$kk" artifact verify --sha256 -a "$file"
-        if [[ $size == 1.5G ]]; then
-            timed sha256sum sha256sum "$file"
-            timed all-cores "${in_bash[@]}" sha256_of_pieces "$(work_dir)"/piece-*
-        fi
+        timed sha256sum sha256sum "$file"
+        timed all-cores "${in_bash[@]}" sha256_of_pieces "$(work_dir)"/piece-*
     done
-    if [[ $size == 1.5G ]]; then
-        at_least "verify, sha256sum of the same file" "$(median verify 1)" "$(median sha256sum 1)" s 5
-        at_least "verify --sha256, openssl on all cores" "$(median verify-sha256 1)" "$(median all-cores 1)" s 0.9
-    fi
+    at_least "verify, sha256sum of the same file" "$(median verify 1)" "$(median sha256sum 1)" s 5
+    at_least "verify --sha256, openssl on all cores" "$(median verify-sha256 1)" "$(median all-cores 1)" s 0.9
     rm -f "$(work_dir)"/piece-*
     add_memory verify "$(most verify 3)"
     add_memory "verify --sha256" "$(most verify-sha256 3)"
@@ -160,60 +136,49 @@ bench_inspect() {
     ensure_bundle
     file=$(bundle tar)
     for ((run = 0; run < 11; run++)); do quick inspect "$kk" artifact inspect -a "$file"; done
-    at_most "inspect of $(numfmt --to=iec "$(stat -c %s "$file")")" "$(median inspect 1)" ms 50
+    at_most inspect "$(median inspect 1)" ms 50
 }
 
 bench_push() {
-    local run number
+    local run least
     ensure_bundle
-    if [[ $size == 1.5G ]]; then
-        [[ -d $(work_dir)/stock ]] || stock_gather "$(work_dir)/stock"
-        for ((run = 0; run < runs; run++)); do
-            start_empty_target
-            settle
-            timed stock-push "${in_bash[@]}" stock_push "$(work_dir)/stock"
-            sample_target stock-target
-            settle
-            timed stock-push-full "${in_bash[@]}" stock_push "$(work_dir)/stock"
-        done
-    fi
+    [[ -d $(work_dir)/stock ]] || stock_gather "$(work_dir)/stock"
     for ((run = 0; run < runs; run++)); do
-        start_empty_target
-        settle
-        timed kk-push "${in_bash[@]}" kk_push "$target_registry" "$(bundle tar)"
-        sample_target kk-target
-        settle
+        time_push stock-push stock_push "$(work_dir)/stock" 6
+        timed stock-push-full "${in_bash[@]}" stock_push "$(work_dir)/stock" 1
+        time_push kk-push kk_push "$target_registry" "$(bundle tar)"
         timed kk-push-full "${in_bash[@]}" kk_push "$target_registry" "$(bundle tar)"
     done
-    if [[ $size == 1.5G ]]; then
-        at_least "push to an empty registry, skopeo copy of each: wall time" "$(median kk-push 1)" "$(median stock-push 1)" s 2
-        # The registry's own work is the same for both, and no client is quicker than it on these processors.
-        add_row "the registry's processor time in the push to an empty one" "$(median kk-target 2) s" "$(median stock-target 2) s" "" "" ""
-        add_row "kk's processor time in it, skopeo's" "$(median kk-push 2) s" "$(median stock-push 2) s" "" "" ""
-        at_least "push to a full registry, skopeo copy of each: wall time" "$(median kk-push-full 1)" "$(median stock-push-full 1)" s 10
-    fi
+    at_least "push to an empty registry, six of skopeo at once: wall time" "$(median kk-push 1)" "$(median stock-push 1)" s 4
+    add_row "push to an empty registry: processor time" "$(median kk-push 2) s" "$(median stock-push 2) s" "" "" ""
+    add_row "push to an empty registry: processor time of the registry" "$(median kk-push-target 2) s" "$(median stock-push-target 2) s" "" "" ""
+    least=$(calculate "$(median kk-push-target 2) / $(nproc)")
+    add_row "push to an empty registry: wall time of a client that takes no processor time" "$least s" "$(median stock-push 1) s" \
+        "$(calculate "$(median stock-push 1) / $least")x" "" ""
+    at_least "push to a full registry, skopeo copy of each: wall time" "$(median kk-push-full 1)" "$(median stock-push-full 1)" s 10
     add_memory push "$(most kk-push 3)" 64
-    stop_server "registry-${target_registry#*:}" docker-registry
-    rm -rf "$(work_dir)/target"
+    remove_target
 }
 
-# sample_target NAME: what the registry that was started for this push has taken of processors.
-sample_target() {
-    printf '0 %s 0\n' "$(processor_seconds "$(<"$(bench_dir)/run/registry-${target_registry#*:}.pid")")" >>"$(work_dir)/samples-$1"
+# time_push NAME COMMAND...: one push into an empty registry. What the registry took goes to the samples of NAME-target.
+time_push() {
+    start_empty_target
+    settle
+    timed "$1" "${in_bash[@]}" "${@:2}"
+    printf '0 %s 0\n' "$(processor_seconds "$(<"$(bench_dir)/run/registry-${target_registry#*:}.pid")")" >>"$(work_dir)/samples-$1-target"
+    settle
 }
 
+# stock_push LAYOUT AT_ONCE
 stock_push() {
     local number
-    for ((number = 0; number < images; number++)); do
-        skopeo copy --quiet --dest-tls-verify=false "oci:$1:registry.example.org/$(image_name "$number"):v1" \
-            "docker://$target_registry/$(image_name "$number"):v1"
-    done
+    for ((number = 0; number < images; number++)); do image_name "$number"; done |
+        xargs -P "$2" -I{} skopeo copy --quiet --dest-tls-verify=false "oci:$1:registry.example.org/{}:v1" "docker://$target_registry/{}:v1"
 }
 
 # Into projects of a running Harbor, a new one for each run: what another project has counts for neither side.
 bench_harbor() {
     local run name project host=${KK_BENCH_HARBOR:?names a Harbor} certificates
-    [[ $size == 1.5G ]] || die "harbor is measured with 1.5G"
     ensure_bundle
     [[ -d $(work_dir)/stock ]] || stock_gather "$(work_dir)/stock"
     certificates=$(work_dir)/certificates
@@ -335,13 +300,10 @@ bench_serve() {
 
 # A vendor with a thousand sites of three releases each. The other side goes through the SBOM of every release with jq.
 bench_sites() {
-    local log records run
+    local records run
     has sites --sites || return 0
-    log=$(log_file sites)
     records=$(work_dir)/records
-    (cd "$checkout" && KK_BENCH_RECORDS=$records CARGO_PROFILE_RELEASE_LTO=off cargo test --release --locked --target "$TARGET" --lib -- \
-        --ignored --exact jobs::sites::tests::scale::records_of_a_thousand_sites) >"$log" 2>&1 ||
-        { tail -n 20 "$log" >&2; die "the records of sites were not written"; }
+    KK_BENCH_RECORDS=$records measuring_test jobs::sites::tests::scale::records_of_a_thousand_sites
     for ((run = 0; run < runs; run++)); do
         settle
         timed kk-sites "$kk" sites --sites "$records"
@@ -350,26 +312,32 @@ bench_sites() {
         timed jq-find bash -c 'jq -c ".components[] | select(.name == \"flawed\")" "$1"/releases/*/sbom.cdx.json' bash "$records"
     done
     at_most "kk sites, 1,000 sites with three releases each" "$(median kk-sites 1)" s 2
-    at_most "kk sites find in 60 releases, for them" "$(median kk-find 1)" s 2
+    at_most "kk sites find, a package in each of their 60 releases" "$(median kk-find 1)" s 2
     at_most "kk sites -o, their page" "$(median kk-page 1)" s 2
     at_least "kk sites find, jq through the same SBOMs alone: wall time" "$(median kk-find 1)" "$(median jq-find 1)" s 2
-    for run in sites find page; do add_memory "kk sites: $run" "$(most "kk-$run" 3)" 95; done
+    cat "$(work_dir)"/samples-kk-{sites,find,page} >"$(work_dir)/samples-kk-all"
+    add_memory "kk sites, find and the page" "$(most kk-all 3)" 95
     rm -rf "$records"
 }
 
 # What the engine itself takes for many hosts: its own tests print it, as no command could without the hosts.
 bench_engine() {
-    local log seconds memory busy
-    log=$(log_file engine)
-    (cd "$checkout" && CARGO_PROFILE_RELEASE_LTO=off cargo test --release --locked --target "$TARGET" --lib -- --ignored --nocapture --exact \
-        run::scale::a_plan_for_a_thousand_hosts) >"$log" 2>&1 || { tail -n 20 "$log" >&2; die "the engine's tests failed"; }
-    read -r _ _ seconds memory _ < <(grep '^measured plan' "$log")
+    local seconds memory busy
+    measuring_test run::scale::plans_for_many_hosts --release --target "$TARGET"
+    read -r _ _ _ seconds memory < <(grep '^measured plan 1000 ' "$(log_file measuring)")
     at_most "a plan for 1,000 hosts" "$seconds" s 2
     at_most "a plan for 1,000 hosts: peak memory" "$(calculate "$memory / 1024" 0)" MiB 300
-    (cd "$checkout" && CARGO_PROFILE_RELEASE_LTO=off cargo test --release --locked --target "$TARGET" --lib -- --ignored --nocapture --exact \
-        run::scale::a_run_over_five_hundred_hosts) >"$log" 2>&1 || { tail -n 20 "$log" >&2; die "the engine's tests failed"; }
-    read -r _ _ seconds busy memory _ < <(grep '^measured run' "$log")
+    measuring_test run::scale::a_run_over_five_hundred_hosts --release --target "$TARGET"
+    read -r _ _ seconds busy memory _ < <(grep '^measured run' "$(log_file measuring)")
     say "  a run over 500 hosts: $seconds s, of which $busy s of processor time"
     add_row "a run over 500 hosts with 20 ms latency: wall time that is waiting for hosts" \
         "$(calculate "100 * (1 - $busy / $seconds)" 1) %" "" "" "at least 95 %" "$(verdict "$busy <= 0.05 * $seconds")"
+}
+
+# measuring_test NAME [OPTION OF CARGO...]: runs a unit test that is otherwise ignored. What it prints is in the log `measuring`.
+measuring_test() {
+    local log
+    log=$(log_file measuring)
+    (cd "$checkout" && cargo test --locked "${@:2}" --lib -- --ignored --nocapture --exact "$1") >"$log" 2>&1 ||
+        { tail -n 20 "$log" >&2; die "$1 failed"; }
 }

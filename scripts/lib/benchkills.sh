@@ -4,21 +4,10 @@
 moments=10
 again_limit=64000000
 
-# Rows of the table of moments.
-kill_rows=()
-
 bench_kills() {
-    kill_rows=()
     kills_of_export
     if has "artifact images" push; then kills_of_push; fi
     if has artifact import; then kills_of_import; fi
-    notes+=("$(kills_table)")
-}
-
-kills_table() {
-    echo '| killed | at | moved before | moved by the next run | of it again | the next run |'
-    echo '|---|---|---|---|---|---|'
-    printf '%s\n' "${kill_rows[@]}"
 }
 
 # killed_after SECONDS COMMAND...: runs it in a process group of its own and kills the group.
@@ -40,11 +29,11 @@ seconds_of() {
     calculate "(${to/,/.} - ${from/,/.})"
 }
 
-# kills_of WHAT COUNTERS WHOLE PREPARE COMMAND...: COUNTERS names the logs, and whether bytes come in or go out of the server;
-# WHOLE is what one undisturbed run moves. PREPARE makes the state that a first run finds.
+# kills_of WHAT COUNT PREPARE CHECK COMMAND...: COUNT prints the bytes that a run has moved, PREPARE makes the state that a first run
+# finds, and CHECK looks at what a second run has left.
 kills_of() {
-    local what=$1 count=$2 prepare=$3 whole length moment at before after again worst=0
-    shift 3
+    local what=$1 count=$2 prepare=$3 check=$4 whole length moment at before after again worst=0
+    shift 4
     $prepare
     forget_all
     length=$(seconds_of "$@")
@@ -62,8 +51,8 @@ kills_of() {
         again=$((before + after - whole))
         ((again > 0)) || again=0
         ((again <= worst)) || worst=$again
-        kill_rows+=("| $what | $at s of $length s | $(mb "$before") | $(mb "$after") | $(mb "$again") | completes in $took s |")
-        say "  ${kill_rows[-1]}"
+        say "  $what killed at $at s of $length s, after $(mb "$before"): the next run moved $(mb "$after") in $took s, $(mb "$again") of it again"
+        $check
     done
     at_most "$what killed at $moments moments: most bytes moved again" "$(mb "$worst" | tr -d ' MB')" MB $((again_limit / 1000000))
 }
@@ -75,23 +64,25 @@ export_bytes() { echo $(($(bytes_out source) + $(bytes_out files))); }
 push_bytes() { bytes_in target; }
 
 kills_of_export() {
-    local manifest
+    local manifest differing=0
+    ensure_bundle
     manifest=$(fresh_manifest manifest.yaml)
-    kills_of export export_bytes no_cache kk_export "$counted_registry" "$manifest" "$(work_dir)/killed.tar"
+    kills_of export export_bytes no_cache compare_killed kk_export "$counted_registry" "$manifest" "$(work_dir)/killed.tar"
+    at_most "export killed at $moments moments: bundles that differ from an undisturbed one" "$differing" bundles 0
     rm -rf "$(work_dir)/cache" "$(work_dir)/killed.tar"
 }
+compare_killed() { cmp "$(bundle tar)" "$(work_dir)/killed.tar" >&2 || differing=$((differing + 1)); }
 no_cache() { rm -rf "$(work_dir)/cache" "$(work_dir)/killed.tar" "$(work_dir)/manifest/manifest.lock"; settle; }
 
 kills_of_push() {
     ensure_bundle
-    kills_of push push_bytes start_empty_target kk_push "$counted_target" "$(bundle tar)"
-    stop_server "registry-${target_registry#*:}" docker-registry
-    rm -rf "$(work_dir)/target"
+    kills_of push push_bytes start_empty_target : kk_push "$counted_target" "$(bundle tar)"
+    remove_target
 }
 
 kills_of_import() {
     ensure_bundle
-    kills_of import import_bytes no_store kk_import "$(bundle tar)"
+    kills_of import import_bytes no_store : kk_import "$(bundle tar)"
     no_store
 }
 no_store() { rm -rf "$(work_dir)/store"; settle; }

@@ -3,8 +3,6 @@
 
 # Lines of the table: what, kk, the other side, ratio or value, bar, verdict.
 results=()
-# Paragraphs that are not rows: tables of their own.
-notes=()
 
 # Nothing that an earlier run wrote is still on its way to the disk.
 settle() { sync; }
@@ -51,8 +49,8 @@ at_least() {
 # at_most WHAT VALUE UNIT BAR
 at_most() { add_row "$1" "$2 $3" "" "" "at most $4 $3" "$(verdict "$2 <= $4")"; }
 
-# holds WHAT VALUE YES: a bar that is met or not, without a number.
-holds() { add_row "$1" "$2" "" "" "yes" "$([[ $3 == yes ]] && echo reached || echo MISSED)"; }
+# holds WHAT yes|no: a bar that is met or not, without a number.
+holds() { add_row "$1" "$2" "" "" "yes" "$([[ $2 == yes ]] && echo reached || echo MISSED)"; }
 
 verdict() { awk "BEGIN { print ($1) ? \"reached\" : \"MISSED\" }"; }
 
@@ -76,37 +74,30 @@ forget() { : >"$(bench_dir)/run/$1.log"; }
 bytes_in() { sleep 0.2; awk '{ sum += $1 } END { printf "%d\n", sum }' "$(bench_dir)/run/$1.log"; }
 bytes_out() { sleep 0.2; awk '{ sum += $2 } END { printf "%d\n", sum }' "$(bench_dir)/run/$1.log"; }
 
-table() {
-    local row cells
-    echo '| what | kk | stock tools | ratio | bar | |'
-    echo '|---|---|---|---|---|---|'
+# The rows of this run, each with the processor and the day.
+table_rows() {
+    local row cells measured
+    measured="$(awk -F': ' '/^model name/ { gsub(/\((R|TM)\)| Processor| @/, "", $2); print $2; exit }' /proc/cpuinfo), $(date -u +%F)"
     for row in "${results[@]}"; do
         IFS='|' read -ra cells <<<"$row|"
-        printf '| %s | %s | %s | %s | %s | %s |\n' "${cells[@]:0:6}"
+        printf '| %s | %s | %s | %s | %s | %s | %s |\n' "${cells[@]:0:6}" "$measured"
     done
-    for row in "${notes[@]}"; do printf '\n%s\n' "$row"; done
 }
 
-# Prints the table; with --write it replaces what stands between the marks of this size in docs/benchmarks.md.
+# Prints the rows. With --write they replace those of the same name in docs/benchmarks.md, and others stay.
 report_benches() {
-    local page=$checkout/docs/benchmarks.md text marker="bench $size"
-    text=$(machine_line; echo; table)
-    printf '%s\n' "$text"
+    local page=$checkout/docs/benchmarks.md rows
+    rows=$(bench_dir)/tmp/rows
+    table_rows | tee "$rows"
     if [[ $write ]]; then
-        printf '%s\n' "$text" >"$(bench_dir)/tmp/report"
-        awk -v begin="<!-- $marker -->" -v end="<!-- end of $marker -->" -v file="$(bench_dir)/tmp/report" '
-            $0 == begin { print; print ""; while ((getline line < file) > 0) print line; print ""; skipping = 1 }
-            $0 == end { skipping = 0 }
-            !skipping && $0 != begin { print }' "$page" >"$page.new"
+        awk -F'|' '
+            NR == FNR { row[$2] = $0; order[++count] = $2; next }
+            $0 == "<!-- bench -->" { inside = 1 }
+            inside && /^\|/ { begun = 1; print ($2 in row ? row[$2] : $0); delete row[$2]; next }
+            inside && begun { for (at = 1; at <= count; at++) if (order[at] in row) print row[order[at]]; inside = 0 }
+            { print }' "$rows" "$page" >"$page.new"
         mv "$page.new" "$page"
         say "wrote the results into $page"
     fi
-    local row
-    for row in "${results[@]}"; do [[ $row != *MISSED* ]] || return 1; done
-}
-
-machine_line() {
-    printf 'World of %s; medians of %s; %s processors (%s), %s; skopeo %s, %s, %s.\n' "$size" "$runs" "$(nproc)" \
-        "$(awk -F': ' '/^model name/ { print $2; exit }' /proc/cpuinfo)" "$(date -u +%F)" \
-        "$(skopeo --version | cut -d' ' -f3)" "$(tar --version | head -n 1)" "$(gzip --version | head -n 1)"
+    ! grep -q '| MISSED |' "$rows"
 }

@@ -3,7 +3,7 @@
 # It is made once and follows from nothing but numbers and the programs of this machine.
 
 bench_dir() { printf '%s\n' "${KK_BENCH:-${XDG_CACHE_HOME:-$HOME/.cache}/kk/bench}"; }
-world_dir() { printf '%s\n' "$(bench_dir)/world-${size:?}"; }
+world_dir() { printf '%s\n' "$(bench_dir)/world-$images"; }
 # What one run makes; on the same file system, removed at its end.
 work_dir() { printf '%s\n' "$(bench_dir)/work"; }
 # Logs and scratch files of the other libraries go there too.
@@ -16,6 +16,7 @@ counted_registry=127.0.0.1:$((world_port + 2))
 target_registry=127.0.0.1:$((world_port + 3))
 counted_target=127.0.0.1:$((world_port + 4))
 
+# The bench scale has ten times as many.
 images=20
 programs=12
 program_bytes=25000000
@@ -55,7 +56,7 @@ layer() {
         # From another place of the pool for each.
         tail -c +$(((seed * 37 % 1000) * 1000000 + 1)) "$pool" | head -c $((mib << 20)) >"$dir/root/opt/program-$seed" || true
     fi
-    pack_tar "$dir/root" | tee >(sha256sum | cut -d' ' -f1 >"$dir/diff-id") | pigz -n -"$level" >"$dir/layer.tar.gz"
+    pack_tar "$dir/root" | tee >(sha256_hex >"$dir/diff-id") | pigz -n -"$level" >"$dir/layer.tar.gz"
     rm -rf "$dir/root"
     while [[ ! -s $dir/diff-id ]]; do sleep 0.05; done
 }
@@ -63,12 +64,11 @@ layer() {
 # Four bases, of which two are programs; five runtimes; and a large and a small layer of each image's own.
 make_world() {
     [[ ! -e $(world_dir)/complete ]] || return 0
-    local world started=$SECONDS own=45 number tmp layout kinds=(program noise) pool_bytes=1200000000
+    local world started=$SECONDS number tmp layout kinds=(program noise) pool_bytes=1200000000
     world=$(world_dir)
-    say "making the world of $size in $world"
+    say "making the world of $images images in $world"
     rm -rf "$world"
     mkdir -p "$world/registry" "$world/files"
-    [[ $size == 1.5G ]] || own=700
     tmp=$(mktemp -d "$(bench_dir)/tmp/world.XXXXXX")
     pool=$tmp/pool
     make_pool "$pool" "$pool_bytes"
@@ -79,13 +79,14 @@ make_world() {
     for number in 0 1 2 3 4; do layer "$tmp/runtime-$number" noise 50 $((200 + number)); done
     start_registry_on "$source_registry" "$world/registry"
     for ((number = 0; number < images; number++)); do
-        # At 15 GB all large layers are noise: it is made at the speed of the disk.
-        if [[ $size == 15G ]]; then
-            layer "$tmp/own" noise "$own" $((300 + number))
+        if ((number < 20)); then
+            layer "$tmp/own" "${kinds[number % 2]}" $((number % 2 ? 45 : 125)) $((300 + number))
+            layer "$tmp/small" program 20 $((400 + number))
         else
-            layer "$tmp/own" "${kinds[number % 2]}" $((number % 2 ? own : 125)) $((300 + number))
+            # Further ones are noise, which is made at the speed of the disk. With these sizes 200 images have ten times the bytes of 20.
+            layer "$tmp/own" noise 68 $((1000 + number))
+            layer "$tmp/small" noise 7 $((2000 + number))
         fi
-        layer "$tmp/small" program 20 $((400 + number))
         layout=$tmp/layout
         close_layout "$layout" "$(add_image "$layout" amd64 "$(runs '["/opt/program"]')" \
             "$tmp/base-$((number % 4))" "$tmp/runtime-$((number % 5))" "$tmp/own" "$tmp/small")"
@@ -188,9 +189,12 @@ SERVER
 
 # Nothing in it: what a site's registry is before the first bundle.
 start_empty_target() {
+    remove_target
+    start_registry_on "$target_registry" "$(work_dir)/target"
+}
+remove_target() {
     stop_server "registry-${target_registry#*:}" docker-registry
     rm -rf "$(work_dir)/target"
-    start_registry_on "$target_registry" "$(work_dir)/target"
 }
 
 stop_server() {

@@ -118,14 +118,14 @@ fn peak() -> u64 {
 
 #[test]
 #[ignore = "measures, for scripts/bench engine"]
-fn a_plan_for_a_thousand_hosts() {
-    let begun = Instant::now();
-    let cluster = many(1000);
-    let plan = bare(&cluster);
-    let seconds = begun.elapsed().as_secs_f64();
-    let steps: usize = plan.stages.iter().map(|stage| stage.tasks.len()).sum();
-    println!("\nmeasured plan {seconds:.3} {} {steps}", peak());
-    assert!(steps > 5000);
+fn plans_for_many_hosts() {
+    // The smaller one first: the peak of memory is that of the process.
+    for hosts in [100, 1000] {
+        let begun = Instant::now();
+        let plan = bare(&many(hosts));
+        println!("\nmeasured plan {hosts} {:.3} {}", begun.elapsed().as_secs_f64(), peak());
+        assert!(plan.stages.iter().map(|stage| stage.tasks.len()).sum::<usize>() > 5 * hosts);
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]
