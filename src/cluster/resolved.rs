@@ -1,11 +1,15 @@
 //! A cluster file with every default filled in, and what planners ask of it.
 
+use std::collections::{HashMap, HashSet};
 use std::path::PathBuf;
 
 use super::{AddonChart, ClusterSpec, Connector, ConnectorKind, Host, Role, RoleGroups};
 
 /// The one host of a cluster that is known by a kubeconfig.
 const THIS_MACHINE: &str = "this-machine";
+
+/// So many hosts are found sooner by a search for each than by an index of all.
+const FEW_HOSTS: usize = 16;
 
 /// A cluster file that was checked, with every default filled in: addresses, expanded role groups, the name of the
 /// registry.
@@ -41,7 +45,16 @@ impl Cluster {
     /// The hosts of a role, in the order in which the role names them.
     pub fn hosts_of(&self, role: Role) -> Vec<&Host> {
         let names = self.spec.role_groups.0.get(role.name()).map(Vec::as_slice).unwrap_or_default();
-        names.iter().filter_map(|name| self.host(name)).collect()
+        if names.len() <= FEW_HOSTS {
+            return names.iter().filter_map(|name| self.host(name)).collect();
+        }
+        let by_name: HashMap<&str, &Host> = self.spec.hosts.iter().map(|host| (host.name.as_str(), host)).collect();
+        names.iter().filter_map(|name| by_name.get(name.as_str()).copied()).collect()
+    }
+
+    /// Whether the host of this name is among [`Self::nodes`], without making that list.
+    pub fn has_node(&self, host: &str) -> bool {
+        self.has_role(host, Role::ControlPlane) || self.has_role(host, Role::Worker)
     }
 
     /// Whether a host has a role.
@@ -77,13 +90,8 @@ impl Cluster {
 
     /// The hosts that become nodes: control planes, then workers, each once.
     pub fn nodes(&self) -> Vec<&Host> {
-        let mut nodes = self.control_planes();
-        for worker in self.workers() {
-            if !nodes.iter().any(|node| node.name == worker.name) {
-                nodes.push(worker);
-            }
-        }
-        nodes
+        let mut seen = HashSet::new();
+        self.control_planes().into_iter().chain(self.workers()).filter(|node| seen.insert(node.name.as_str())).collect()
     }
 
     /// Whether a chart lies in the private registry, where a team has pushed it.

@@ -106,7 +106,7 @@ impl ConcernHosts {
         let is = |role| cluster.has_role(&host.name, role);
         match self {
             Self::Every => true,
-            Self::Nodes => is(Role::ControlPlane) || is(Role::Worker),
+            Self::Nodes => cluster.has_node(&host.name),
             Self::Etcd => is(Role::Etcd),
             Self::Registry => is(Role::Registry),
         }

@@ -31,7 +31,7 @@ pub fn parts(inputs: &Inputs, host: &Host) -> Result<Vec<Part>, InstallError> {
         IpNet::V4(_) => found.unrouted.ipv4,
         IpNet::V6(_) => found.unrouted.ipv6,
     });
-    let is_node = inputs.cluster.nodes().iter().any(|node| node.name == host.name);
+    let is_node = inputs.cluster.has_node(&host.name);
     if !is_node || !(lacks || found.service_route) {
         return Ok(Vec::new());
     }

@@ -77,9 +77,7 @@ fn preflight(message: String, details: Vec<String>) -> JobError {
 async fn look(cluster: &Cluster, installation: &Installation) -> Result<BTreeMap<String, AdoptedNode>, JobError> {
     let hosts = &installation.connected.hosts;
     let mut all = cluster.nodes();
-    all.extend(
-        cluster.etcd_hosts().into_iter().filter(|host| !cluster.nodes().iter().any(|node| node.name == host.name)),
-    );
+    all.extend(cluster.etcd_hosts().into_iter().filter(|host| !cluster.has_node(&host.name)));
     let asked = all.into_iter().filter_map(|host| {
         let machine = hosts.get(&host.name)?;
         let script = adopt::look_script(cluster.has_role(&host.name, Role::ControlPlane));

@@ -2,7 +2,7 @@
 
 use super::Plan;
 use super::stages::Stages;
-use crate::cluster::{Cluster, Host};
+use crate::cluster::{Cluster, Host, Role};
 use crate::host::Clearing;
 use crate::install::remove;
 
@@ -11,10 +11,7 @@ use crate::install::remove;
 /// cluster that has lost the others.
 pub fn remove(cluster: &Cluster, all: bool) -> Plan {
     let mut stages = Stages::default();
-    let holds = |host: &&Host| {
-        let is = |hosts: &[&Host]| hosts.iter().any(|one| one.name == host.name);
-        is(&cluster.nodes()) || is(&cluster.etcd_hosts())
-    };
+    let holds = |host: &&Host| cluster.has_node(&host.name) || cluster.has_role(&host.name, Role::Etcd);
     let begun = stages
         .stage("begin", "Record that hosts are being cleared")
         .each(cluster.spec.hosts.iter().filter(holds), |_| [remove::mark_clearing(Clearing::Cluster)]);

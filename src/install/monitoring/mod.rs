@@ -105,7 +105,7 @@ pub fn of(cluster: &Cluster) -> Option<&'static Concern> {
 
 fn ports(cluster: &Cluster, host: &Host) -> Vec<Port> {
     let mut ports = vec![Port::new(PORT, "metrics of the host", "node_exporter")];
-    if cluster.nodes().iter().any(|node| node.name == host.name) {
+    if cluster.has_node(&host.name) {
         let proxied = values::loopback(cluster).into_iter().map(|component| match component {
             "kube-controller-manager" => Port::new(10357, "metrics of the controller manager", "haproxy"),
             "kube-scheduler" => Port::new(10359, "metrics of the scheduler", "haproxy"),

@@ -136,7 +136,7 @@ pub fn configure(inputs: &Inputs, names: &Part, host: &Host) -> Result<Step, Ins
     parts.push(kubekey::no_names());
     if configures {
         parts.extend(kernel(inputs)?);
-        if inputs.cluster.nodes().iter().any(|node| node.name == host.name) {
+        if inputs.cluster.has_node(&host.name) {
             parts.extend([interfaces_left_alone(), routes_left_alone()]);
         }
         parts.extend(swap_off(inputs.cluster));

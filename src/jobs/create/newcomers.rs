@@ -70,7 +70,7 @@ pub fn question(
             .hint("keep the present members in spec.roleGroups.etcd, add the new ones, then delete the old ones"));
     }
     let is_new = |host: &&Host| {
-        let node = cluster.nodes().iter().any(|node| node.name == host.name);
+        let node = cluster.has_node(&host.name);
         let member = cluster.etcd_hosts().iter().any(|member| member.name == host.name);
         (node && !joined(host)) || (member && state(host).is_none_or(|found| found.etcd == EtcdState::Absent))
     };

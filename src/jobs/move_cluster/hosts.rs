@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use futures::future::join_all;
 
-use crate::cluster::{Cluster, Host};
+use crate::cluster::{Cluster, Host, Role};
 use crate::host::Script;
 use crate::host::facts::Facts;
 use crate::install::certs::on_hosts::{CertificatePath, KUBELET};
@@ -61,7 +61,7 @@ fn mistake<'a>(
     }
     let address = host.internal_ipv4();
     let has = facts.addresses.iter().any(|found| found.address == address);
-    let used = cluster.nodes().into_iter().chain(cluster.etcd_hosts()).any(|one| one.name == host.name);
+    let used = cluster.has_node(&host.name) || cluster.has_role(&host.name, Role::Etcd);
     (used && !has && !facts.addresses.is_empty())
         .then(|| format!("{}: no interface of the host has the address {address}", host.name))
 }

@@ -19,7 +19,7 @@ pub fn leave(leaving: &Leaving) -> Result<Plan, InstallError> {
     let after = before.without(name);
     let unknown = || InstallError::UnknownHost { host: name.to_owned() };
     let host = before.host(name).ok_or_else(unknown)?;
-    let is_node = before.nodes().iter().any(|node| node.name == name);
+    let is_node = before.has_node(name);
     let [was_control_plane, was_member] = [Role::ControlPlane, Role::Etcd].map(|role| before.has_role(name, role));
     let mut stages = Stages::in_sequence();
 

@@ -230,7 +230,7 @@ impl HostUnderCheck<'_> {
     }
 
     fn is_node(&self) -> bool {
-        self.cluster.nodes().iter().any(|node| node.name == self.host.name)
+        self.cluster.has_node(&self.host.name)
     }
 
     fn runs_etcd(&self) -> bool {

@@ -160,6 +160,20 @@ pub fn many(count: usize) -> Cluster {
     cluster
 }
 
+#[test]
+fn many_nodes_keep_the_order_of_their_roles() {
+    let mut cluster = many(40);
+    let workers = cluster.spec.role_groups.0.get_mut("worker").unwrap();
+    workers.push("node2".into());
+    workers.reverse();
+    let mut wanted = ["node1", "node2", "node3"].map(String::from).to_vec();
+    wanted.extend(workers[1..].iter().cloned());
+    assert_eq!(cluster.nodes().iter().map(|node| node.name.clone()).collect::<Vec<_>>(), wanted);
+    for host in &cluster.spec.hosts {
+        assert_eq!(cluster.has_node(&host.name), host.name != "node5", "{}", host.name);
+    }
+}
+
 /// The plan for hosts on which nothing is yet.
 pub fn bare(cluster: &Cluster) -> super::Plan {
     planned_for(cluster, nothing)

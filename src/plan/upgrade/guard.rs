@@ -91,7 +91,7 @@ fn nodes(state: &ClusterToUpgrade) -> Vec<UpgradeObstacle> {
         }
     }
     for node in listed {
-        if state.cluster.nodes().iter().all(|host| host.name != node.name) {
+        if !state.cluster.has_node(&node.name) {
             findings.push(hard(
                 format!("{} is a node of the cluster, but not in the cluster file", node.name),
                 "add it to the cluster file, or remove it from the cluster: otherwise it is not upgraded",
@@ -108,9 +108,7 @@ pub fn not_ready_yet(
     facts: &BTreeMap<String, UpgradeFacts>,
     left_out: &BTreeSet<String>,
 ) -> Vec<String> {
-    let waited_for = |name: &str| {
-        !left_out.contains(name) && facts.contains_key(name) && cluster.nodes().iter().any(|host| host.name == name)
-    };
+    let waited_for = |name: &str| !left_out.contains(name) && facts.contains_key(name) && cluster.has_node(name);
     let nodes = facts.values().flat_map(|facts| &facts.nodes);
     nodes
         .filter(|node| !node.ready && waited_for(&node.name) && !is_between(facts, &node.name, &node.kubelet))
