@@ -34,9 +34,10 @@ from_cargo() {
 }
 is_the_released_program() { on "$1" cat /usr/bin/kk | cmp - "$release"/kk-*-linux-"$arch" || fail "the package has another program than the release"; }
 
-# connected HOST COMMAND…: with the files of the host, and the network of this machine.
+# connected HOST COMMAND…: with the files and processes of the host, and the network of this machine.
 connected() {
-    nsenter --target "$(docker inspect --format '{{.State.Pid}}' "$lab_name-$1")" --mount env -i -C /srv HOME=/root PATH=/usr/local/bin:/usr/bin "${@:2}"
+    nsenter --target "$(docker inspect --format '{{.State.Pid}}' "$lab_name-$1")" --mount --pid \
+        env -i -C /srv HOME=/root PATH=/usr/local/bin:/usr/bin "${@:2}"
 }
 
 deliver() {
