@@ -35,10 +35,11 @@ pub fn create(inputs: &Inputs, push_images: bool) -> Result<Plan, InstallError> 
     stages
         .stage("binaries", "Install Kubernetes")
         .try_each(nodes(), |host| kubernetes::install(inputs, host).map(Some))?;
+    let mirrors = runtime::mirrors(inputs)?;
     stages
         .stage("mirrors", "Configure nodes to pull from the registry")
         .after(&[images.registry, images.accounts])
-        .try_each(nodes(), |_| runtime::mirrors(inputs).map(Some))?;
+        .each(nodes(), |_| [mirrors.clone()]);
     stages
         .stage("images", "Pull images")
         .after(&[images.registry, images.pushed])

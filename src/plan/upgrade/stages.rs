@@ -26,9 +26,8 @@ pub fn place(hop: &UpgradeHop) -> Result<Plan, InstallError> {
     let work = if hop.push_images { create::push_images(inputs)? } else { Vec::new() };
     stages.stage("push", "Push images to the registry").operator(work);
     stages.stage("replication", "Set up replication between both Harbors").operator(create::replicate_harbor(inputs));
-    stages
-        .stage("mirrors", "Configure nodes to pull from the registry")
-        .try_each(cluster.nodes(), |_| runtime::mirrors(inputs).map(Some))?;
+    let mirrors = runtime::mirrors(inputs)?;
+    stages.stage("mirrors", "Configure nodes to pull from the registry").each(cluster.nodes(), |_| [mirrors.clone()]);
     stages.stage("images", "Pull images").try_each(cluster.nodes(), |host| {
         let mut images = create::images_of(inputs, host)?;
         for needed in concerns::images_of_any(cluster) {
