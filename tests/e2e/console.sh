@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Headlamp behind the address of monitoring: who logs in as admin changes the cluster, who logs in as viewer reads it, and nobody else gets in,
-# not even from inside. Fetches its image the first time. Makes a cluster of its own on three hosts.
+# not even from inside. It outlives its node. Fetches its image the first time. Makes a cluster of its own on three hosts.
 # shellcheck source=tests/e2e/lib.sh
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
@@ -29,6 +29,11 @@ answers() {
 config_map() { printf '{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "%s"}}' "$1"; }
 write=(--header 'Content-Type: application/json' --header "Origin: $pages" --data)
 shows_pages() { [[ $(as "$1" --fail "$pages/headlamp/") == *"headlampBaseUrl = '/headlamp'"* ]]; }
+sees_down() { as "$1" --fail "$api/api/v1/nodes/$2" | jq -e '.status.conditions[] | select(.type == "Ready").status == "Unknown"'; }
+monitoring_sees_down() {
+    as viewer --fail --get "$pages/prometheus/api/v1/query" \
+        --data-urlencode "query=kube_node_status_condition{node=\"$1\", condition=\"Ready\", status=\"unknown\"} == 1" | jq -e '.data.result != []'
+}
 
 prepare
 connected_world --console
@@ -77,6 +82,18 @@ for role in admin viewer; do
     done
 done
 ok "inside the cluster nobody reaches Headlamp but through the pages"
+
+# Kubernetes takes 50 seconds to give a node up, and by default five minutes more for its pods.
+kubectl cordon node1 >/dev/null
+kubectl --namespace monitoring delete pods --field-selector spec.nodeName=node1 \
+    --selector 'app.kubernetes.io/name in (headlamp, kube-state-metrics)' >/dev/null
+kubectl --namespace monitoring rollout status deployment/headlamp-admin deployment/headlamp-viewer deployment/kube-state-metrics --timeout 50s >/dev/null
+kubectl uncordon node1 >/dev/null
+lab kill node4
+for account in admin viewer; do eventually 200 "$account sees that the node of Headlamp is down" sees_down "$account" node4; done
+eventually 60 "monitoring sees it too" monitoring_sees_down node4
+lab start node4
+eventually 120 "node4 is back" kubectl wait --for condition=Ready node/node4 --timeout 1s
 
 kk console-remove addon remove headlamp -f "$cluster_file" --known-hosts "$state/known_hosts" --yes
 answers "the pages go on without it" 302 admin "$pages/"

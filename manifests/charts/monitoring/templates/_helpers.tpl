@@ -2,6 +2,11 @@
 {{- define "monitoring.placement" -}}
 tolerations:
   - {key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}
+{{- /* These run once and keep no data. By default, they would stay on a node that is down for five minutes. */}}
+{{- if has . (list "kube-state-metrics" "grafana") }}
+  - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 20}
+  - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 20}
+{{- end }}
 affinity:
   nodeAffinity:
     preferredDuringSchedulingIgnoredDuringExecution:
