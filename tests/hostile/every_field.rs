@@ -1,7 +1,7 @@
 //! Hostile texts in every field that takes a text: either the file is refused, or nothing that hosts run is led astray by them, and
 //! every file on a host says what the field says.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeSet, HashMap};
 
 use kk::bundle::Inventory;
 use kk::install::InstallError;
@@ -143,7 +143,7 @@ fn steps(file: &Value, inventory: &Inventory, keys: &Kept) -> Steps {
 }
 
 /// What hosts would run for a file, as far as it is not known yet.
-fn scripts(file: &Value, steps: &Steps, known: &mut HashSet<String>) -> Vec<Named> {
+fn scripts(file: &Value, steps: &Steps, known: &mut BTreeSet<String>) -> Vec<Named> {
     let mut scripts = scripts_of(steps, known);
     let questions = questions(&load(file).unwrap());
     scripts.extend(questions.into_iter().filter_map(|(name, text)| asking(&name, &text, known)));
@@ -181,7 +181,7 @@ fn no_field_of_a_cluster_file_leads_a_host_astray() {
     ] {
         assert!(names.iter().any(|one| one == name), "{name} is not among {names:?}");
     }
-    let mut known = HashSet::new();
+    let mut known = BTreeSet::new();
     let mut all = scripts(&base, &steps(&base, &inventory, &keys), &mut known);
     // Most texts are taken by the same fields.
     let mut plain: HashMap<String, Steps> = HashMap::new();
@@ -221,7 +221,7 @@ fn with_image_names(inventory: &Value, text: &str) -> Value {
 fn no_name_of_an_inventory_leads_a_host_astray() {
     let (base, keys) = (sample(), Kept::default());
     let cluster = load(&base).unwrap();
-    let mut known = HashSet::new();
+    let mut known = BTreeSet::new();
     let mut all = Vec::new();
     for text in hostile() {
         let mut inventory = inventory();

@@ -1,6 +1,6 @@
 //! Hosts that answer with hostile texts: what `kk` has other hosts run does not depend on them.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use kk::application::{PageCheck, StoreBackup};
@@ -96,7 +96,7 @@ fn every_fact_takes_a_text() {
 fn nothing_that_a_host_says_of_itself_reaches_a_script() {
     let (cluster, keys) = (load(&sample()).unwrap(), Kept::default());
     let inventory = serde_json::from_value(inventory()).unwrap();
-    let mut known = HashSet::new();
+    let mut known = BTreeSet::new();
     // These are among the scripts that are run for cluster files.
     let plain = steps_after(&Answers::default(), &cluster, &inventory, &keys).unwrap();
     assert!(scripts_of(&plain, &mut known).len() > 100);
@@ -116,7 +116,7 @@ fn nothing_that_a_host_says_of_itself_reaches_a_script() {
 fn nothing_that_a_cluster_says_leads_a_host_astray() {
     let (cluster, keys) = (load(&sample()).unwrap(), Kept::default());
     let inventory = serde_json::from_value(inventory()).unwrap();
-    let mut known = HashSet::new();
+    let mut known = BTreeSet::new();
     let plain = steps_after(&Answers::default(), &cluster, &inventory, &keys).unwrap();
     scripts_of(&plain, &mut known);
     let mut all = Vec::new();
@@ -159,7 +159,7 @@ fn releases_come_from_the_bundle_whatever_hosts_run() {
 /// The record of an application comes from the cluster, and steers what is run when the application is rolled back.
 #[test]
 fn what_a_cluster_says_of_an_application_is_only_data() {
-    let (mut known, mut all) = (HashSet::new(), Vec::new());
+    let (mut known, mut all) = (BTreeSet::new(), Vec::new());
     let tools = Tools::on_control_plane(HelmHome::Applications);
     let (site, time) = (AtSite { name: "shop", tools: &tools }, Duration::from_secs(9));
     for text in hostile() {
@@ -187,7 +187,7 @@ fn what_a_cluster_says_of_an_application_is_only_data() {
 
 #[test]
 fn the_holder_of_a_lease_is_only_a_name() {
-    let (mut known, mut all) = (HashSet::new(), Vec::new());
+    let (mut known, mut all) = (BTreeSet::new(), Vec::new());
     for text in hostile() {
         let told = "lease=held\nlease.id={}\nlease.holder={}\nlease.command={}\nlease.since={}\n".replace("{}", &text);
         let Some(Lease::Held(held)) = lease::parse(&told) else { panic!("{told}") };

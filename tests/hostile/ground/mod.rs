@@ -2,7 +2,7 @@
 //!
 //! Whoever adds a check makes scripts with [`scripts_of`], gives them to [`run`], and looks at what was [`Seen`].
 
-use std::collections::HashSet;
+use std::collections::BTreeSet;
 use std::fs;
 use std::process::{Command, Stdio};
 
@@ -91,13 +91,14 @@ pub fn run(shell: &str, setup: &str, scripts: &[Named]) -> Seen {
 /// are in `known` already are left out.
 ///
 /// Of commands both texts are run: the check first, whose answer does not count, and then what makes it hold. Nobody waits.
-pub fn scripts_of(steps: &[(String, Step)], known: &mut HashSet<String>) -> Vec<Named> {
+pub fn scripts_of(steps: &[(String, Step)], known: &mut BTreeSet<String>) -> Vec<Named> {
     let places = RecordPaths::default();
     let patience = regex::Regex::new("kk_patience=[0-9]+").unwrap();
     let mut scripts = Vec::new();
     for (host, step) in steps {
         for part in &step.parts {
             let part = match part {
+                Part::Command(command) if is_repeated(&step.id, command, known) => continue,
                 Part::Command(command) => Part::Command(GuardedCommand {
                     check: format!("(\n{}\n) || :\nfalse", command.check),
                     apply: patience.replace_all(&command.apply, "kk_patience=0").into_owned(),
@@ -129,8 +130,16 @@ pub fn scripts_of(steps: &[(String, Step)], known: &mut HashSet<String>) -> Vec<
     scripts
 }
 
+/// Most plans have the same commands, and to make their scripts takes longer than to run the few that differ.
+fn is_repeated(step: &str, command: &GuardedCommand, known: &mut BTreeSet<String>) -> bool {
+    let GuardedCommand { title, check, apply, input: None, change: None, waits: None, .. } = command else {
+        return false;
+    };
+    !known.insert([check, apply, title, step].join("\0"))
+}
+
 /// Scripts that only ask.
-pub fn asking(name: &str, script: &str, known: &mut HashSet<String>) -> Option<Named> {
+pub fn asking(name: &str, script: &str, known: &mut BTreeSet<String>) -> Option<Named> {
     let text = Script::calling(script, std::time::Duration::from_secs(1)).expose().to_owned();
     known.insert(for_any_host(&text)).then(|| Named { name: name.to_owned(), text })
 }
@@ -155,7 +164,7 @@ fn without_marker(text: String) -> String {
 /// The texts of commands and scripts that this shell cannot read, with what it says.
 pub fn unreadable(shell: &str, steps: &[(String, Step)]) -> String {
     let folder = tempfile::tempdir().unwrap();
-    let mut texts = HashSet::new();
+    let mut texts = BTreeSet::new();
     for part in steps.iter().flat_map(|(_, step)| &step.parts) {
         match part {
             Part::Command(command) => texts.extend([command.check.as_str(), command.apply.as_str()]),
