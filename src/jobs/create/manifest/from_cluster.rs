@@ -187,7 +187,8 @@ fn without_digest(image: &Reference) -> String {
 fn runtimes(nodes: &[NodeInfo], draft: &mut ManifestDraft, notes: &mut Vec<String>) {
     let found: BTreeSet<&str> = nodes.iter().map(|node| node.container_runtime_version.as_str()).collect();
     for text in found {
-        match text.split_once("://") {
+        // Debian adds to the versions that it packages: 26.1.5+dfsg1, 2.1.9~ds1.
+        match text.split(['+', '~']).next().and_then(|text| text.split_once("://")) {
             // The one that goes with the release takes its place.
             Some(("containerd", version)) if too_old("containerd", version, "").is_some() => {}
             Some(("containerd", version)) if names::is_label_value(version) => {
@@ -252,6 +253,15 @@ fn system(pretty: &str) -> Option<(String, String)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_runtime_of_a_distribution_is_packed_as_its_makers_publish_it() {
+        let nodes = ["docker://26.1.5+dfsg1", "containerd://2.1.9~ds1"].map(|runtime| node("amd64", "", "", runtime));
+        let (mut draft, mut notes) = (ManifestDraft::default(), Vec::new());
+        runtimes(&nodes, &mut draft, &mut notes);
+        assert_eq!(draft.runtimes, [("containerd".into(), "v2.1.9".into()), ("docker".into(), "26.1.5".into())]);
+        assert_eq!(notes, [""; 0]);
+    }
 
     fn node(arch: &str, os: &str, kubelet: &str, runtime: &str) -> NodeInfo {
         NodeInfo {
