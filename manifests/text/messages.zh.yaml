@@ -197,6 +197,20 @@ messages:
   "it runs Kubernetes {}, but the bundle has {wanted}": 它运行的是 Kubernetes {}，但制品包里是 {wanted}
   "it runs etcd {version}, but the bundle has {wanted}": 它运行的是 etcd {version}，但制品包里是 {wanted}
   "its container runtime is at {}": 它的容器运行时位于 {}
+  "its container runtime is Docker": 它的容器运行时是 Docker
+  "its container runtime is containerd": 它的容器运行时是 containerd
+  "set spec.kubernetes.containerManager to docker. After the adoption, kk cri migrate moves nodes to containerd": 请把 spec.kubernetes.containerManager 设为 docker。纳管之后，可以用 kk cri migrate 把节点迁移到 containerd
+  "set spec.kubernetes.containerManager to containerd": 请把 spec.kubernetes.containerManager 设为 containerd
+  "its Docker does not answer": 它的 Docker 没有响应
+  "start the service docker": 请启动 docker 服务
+  "it runs Docker {version}, but the bundle has {wanted}": 它运行的是 Docker {version}，但制品包里是 {wanted}
+  "export a bundle with the running release of Docker: spec.components.containerRuntimes of the manifest": 请导出包含当前 Docker 版本的制品包：清单的 spec.components.containerRuntimes
+  "its Docker keeps its data in {data}": 它的 Docker 数据位于 {data}
+  "name that folder as spec.registry.dockerDataDir": 把这个目录写入 spec.registry.dockerDataDir
+  "its Docker has the storage driver {storage_driver}, not overlay2": 它的 Docker 使用的存储驱动是 {storage_driver}，不是 overlay2
+  "its Docker does not use containerd.service": 它的 Docker 没有使用 containerd.service
+  "containers run in Docker that are not pods: {others}": Docker 里还有不属于 Pod 的容器在运行：{others}
+  "move these containers to another host: Docker on nodes will have no network of its own": 请把这些容器移到其他主机：纳管之后，节点上的 Docker 没有自己的网络
   "its etcd keeps its data in {}": 它的 etcd 数据位于 {}
   "its node name is {}": 它的节点名称是 {}
   "kk signs the certificates of new nodes and etcd members itself. Copy the CA keys to /etc/kubernetes/pki": 新节点和 etcd 成员的证书由 kk 签发。请把 CA 的私钥复制到 /etc/kubernetes/pki
@@ -1007,7 +1021,9 @@ messages:
   "A node cannot change its kind: remove it with kk delete node, then add it again with kk add nodes.": 节点的角色不能直接改变：请用 kk delete node 移除，再用 kk add nodes 重新添加。
   "Allow traffic between the hosts and the pod addresses ({}), or turn {name} off.": 请放行主机之间以及 Pod 网段（{}）的流量，或关闭 {name}。
   "Docker is installed there ({}), but not by kk": 已安装 Docker（{}），但不是由 kk 安装的
-  "Harbor brings its own Docker: remove this one from the host, or choose another host. Its containers are not adopted.": Harbor 自带 Docker：请从主机上卸载现有的 Docker，或选择其他主机。已有的容器不会被接管。
+  "kk brings its own Docker: remove this one from the host, or choose another host.": kk 会安装自己的 Docker：请从主机上卸载现有的 Docker，或选择其他主机。
+  "it still runs the Docker that it was adopted with": 它运行的仍是纳管之前的 Docker
+  "Run kk apply first, with containerManager: docker in the cluster file.": "请先在集群配置文件中保留 containerManager: docker，并执行 kk apply。"
   "Move it away if you no longer need it, or set etcd.dataDir to another folder.": 如果不再需要，请把它移走；否则请把 etcd.dataDir 设为其他目录。
   "Remove the files of an earlier installation there.": 请删除以前安装时留下的文件。
   "Remove the host from that cluster first (`kubectl drain`, `kubectl delete node`, and on the host `kubeadm reset`), or choose another host.": 请先把主机从原来的集群移除（执行 `kubectl drain`、`kubectl delete node`，并在主机上执行 `kubeadm reset`），或选择其他主机。
@@ -2832,6 +2848,9 @@ parts:
   Remove kk's names from KubeKey's lines in /etc/hosts: 从 /etc/hosts 的 KubeKey 部分删除由 kk 管理的名称
   Remove KubeKey's lines from /etc/hosts: 删除 /etc/hosts 的 KubeKey 部分
   Remove KubeKey's timer for etcd snapshots: 删除 KubeKey 的 etcd 定时快照
+  Let containers outlive their Docker: 让容器在 Docker 停止后继续运行
+  Record that the node has Docker: 记录节点使用 Docker
+  Stop the Docker that kk did not start: 停止不是由 kk 启动的 Docker
   Enable the kubelet: 设置 kubelet 开机启动
   Let each kubelet have its own name servers: 让每个 kubelet 使用各自主机的 DNS 服务器
   Initialise the first control plane: 初始化第一个控制平面

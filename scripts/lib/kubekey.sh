@@ -35,6 +35,7 @@ build_copied_image() { cp -al "$copied/." "$2"; }
 build_kubekey_world() {
     local name original
     build_calico_images
+    build_docker_release
     build_node_cache_image
     while read -r name original; do
         copied=$(built "image/${original%:*}" "${original##*:}")

@@ -11,7 +11,7 @@ use super::{JobError, Kind};
 use crate::cluster::{Cluster, EtcdKind, Host, Role};
 use crate::event::Events;
 use crate::host::Script;
-use crate::install::adopt::{self, AdoptedNode};
+use crate::install::adopt::{self, AdoptedNode, Obstacle};
 use crate::install::etcd::path::is_other_minor;
 use crate::install::{EtcdState, HostFindings, NodeState};
 use crate::language::Language;
@@ -113,6 +113,7 @@ fn refuse_others(
         }
     };
     let wanted = &cluster.spec.kubernetes.version;
+    let docker = installation.bundle.inventory().versions("docker").last().copied();
     let servers: Vec<_> = installation.connected.facts.values().filter_map(|facts| facts.cluster.as_ref()).collect();
     for host in cluster.nodes() {
         let (Some(seen), Some(facts)) = (seen.get(&host.name), installation.connected.facts.get(&host.name)) else {
@@ -132,9 +133,8 @@ fn refuse_others(
             let hint = "adopt the cluster with a bundle of the release that it runs, then upgrade it";
             add(host, format!("it runs Kubernetes {}, but the bundle has {wanted}", seen.kubelet), hint);
         }
-        if !seen.runtime.is_empty() && !seen.runtime.contains("containerd") {
-            let hint = "move the node to containerd first: drain it, and let its kubelet use containerd's socket";
-            add(host, format!("its container runtime is at {}", seen.runtime), hint);
+        for Obstacle { what, hint } in seen.obstacles_of_runtime(cluster, docker) {
+            add(host, what, hint);
         }
     }
     for host in cluster.etcd_hosts() {

@@ -16,9 +16,9 @@ control_planes=(node1) nodes=(node1 node2) balanced=node2 probed=node1 shop_imag
 reach=(-f "$cluster_file" --known-hosts "$state/known_hosts")
 table=$work/log/kubekey.table
 
-# Network plugins, and the clusters with them in words. Calico is KubeKey's default.
-clusters='flannel containerd, flannel
-calico containerd, Calico'
+# Network plugins and runtimes, and the clusters with them in words. Calico and Docker are KubeKey's defaults.
+clusters='flannel containerd containerd, flannel
+calico docker Docker, Calico'
 
 # verb NAME COMMAND…: kk does it, and a row tells how long it took and what the client lost meanwhile.
 called=0
@@ -97,21 +97,22 @@ bundle_of_next_release() {
     local list=$work/manifest-upgrade.yaml
     rm -f "$list" "$upgrade_bundle"
     kubernetes=$next connected_world
-    kk upgrade-plan upgrade plan --network flannel,calico --from "$kubernetes" --to "$next" --with-registry -m "$list"
+    kk upgrade-plan upgrade plan --network flannel,calico --runtime docker --from "$kubernetes" --to "$next" --with-registry -m "$list"
     name_published "$next" "$list"
     sed -i -E "s#(quay\.io/calico/.*:)v.*#\1$calico_version#" "$list"
     export_bundle upgrade-export "$list" "$upgrade_bundle"
 }
 
-# run_cluster NETWORK WORDS
+# run_cluster NETWORK RUNTIME WORDS
 run_cluster() {
-    local network=$1 host before pods
-    shape="KubeKey ${kubekey_version#v}: $2, HAProxy, etcd as a service, a registry"
+    local network=$1 runtime=$2 host before pods
+    shape="KubeKey ${kubekey_version#v}: $3, HAProxy, etcd as a service, a registry"
     say "  $shape"
     lab down >/dev/null
     KK_LAB_GATEWAY=1 lab up --hosts 3 >"$work/log/lab-up.log"
     for host in node1 node2 node3; do make_kind "$host"; done
-    kubekey_file "$network"
+    kubekey_file "$network" "$runtime"
+    [[ $runtime != docker ]] || docker_in_lab node1 node2 node3
     seconds_of kubekey_cluster
     say "  KubeKey made a cluster in $seconds s"
     kubeconfig=$work/kubekey.conf nodes=(node1 node2) called=0 lost=0
@@ -132,6 +133,12 @@ run_cluster() {
     begin_watching
     refused "kubekey-$network-create" 5 create cluster "${reach[@]}" -a "$bundle" --yes
     says "$work/log/kubekey-$network-create.log" 'node1, node2: it is a node of the cluster at https://[^ ]*:6443, which kk did not make'
+    if [[ $runtime == docker ]]; then
+        # KubeKey takes Docker where its file names no runtime, and kk containerd.
+        (umask 077; grep -v containerManager "$cluster_file" >"$state/unnamed.yaml")
+        refused "kubekey-$network-unnamed" 5 adopt -f "$state/unnamed.yaml" --known-hosts "$state/known_hosts" -a "$bundle" --yes
+        says "$work/log/kubekey-$network-unnamed.log" 'node1: its container runtime is Docker' 'containerManager to docker'
+    fi
     pods=$(shop_pods)
     kk "kubekey-$network-adopt-dry" adopt "${reach[@]}" -a "$bundle" --dry-run
     verb adopt adopt "${reach[@]}" -a "$bundle" --yes
@@ -165,6 +172,14 @@ run_cluster() {
     all_run "$next" || fail "not every node runs $next"
     healthy
     names_resolve
+    [[ $(runtimes) == "$runtime" ]] || fail "nodes have $(runtimes | xargs)"
+    if [[ $runtime == docker ]]; then
+        sed -i 's/containerManager: docker/containerManager: containerd/' "$cluster_file"
+        verb migrate cri migrate "${reach[@]}" -a "$upgrade_bundle" --yes
+        [[ $(runtimes) == containerd ]] || fail "nodes have $(runtimes | xargs)"
+        healthy
+        names_resolve
+    fi
     end_watching
     if [[ $network == calico ]]; then
         kubectl "${network_pods[@]:0:2}" get "${network_pods[2]}" -o yaml | grep -q "image: quay.io/calico/node:$calico_version" || fail "Calico is still the one of KubeKey"
@@ -172,7 +187,7 @@ run_cluster() {
     delete_cluster "kubekey-$network-delete"
     for host in "${nodes[@]}"; do
         # Programs that kk does not know stay.
-        if on "$host" ps -eo comm= | grep -xE 'kubelet|etcd|kube-apiserver|containerd|registry'; then fail "$host still runs a part of the cluster"; fi
+        if on "$host" ps -eo comm= | grep -xE 'kubelet|etcd|kube-apiserver|containerd|dockerd|cri-dockerd|registry'; then fail "$host still runs a part of the cluster"; fi
         if on "$host" grep -i kubekey /etc/hosts; then fail "$host still has names of KubeKey"; fi
     done
 }
@@ -184,9 +199,9 @@ bundle=$work/kubekey-cluster.tar.gz
 connected_world --kubekey
 bundle_of_next_release
 printf '%s\n' '| cluster | command | time | parts changed | calls | calls lost | API away |' '|---|---|---|---|---|---|---|' >"$table"
-while read -r network words; do
+while read -r network runtime words; do
     [[ ! ${KK_KUBEKEY:-} || " $KK_KUBEKEY " == *" $network "* ]] || continue
-    run_cluster "$network" "$words" </dev/null
+    run_cluster "$network" "$runtime" "$words" </dev/null
 done <<<"$clusters"
 cat "$table"
 lab down >/dev/null

@@ -5,11 +5,13 @@
 
 # shellcheck source=scripts/lib/kubekey.sh
 source "$checkout/scripts/lib/kubekey.sh"
+# shellcheck source=tests/e2e/docker.sh
+source "$checkout/tests/e2e/docker.sh"
 
 kubekey_registry=dockerhub.kubekey.local
 
-# kubekey_file NETWORK: the file is KubeKey's, and kk's afterwards. What only hosts made of containers need is below `kubeletConfiguration`; KubeKey passes over what it
-# does not know.
+# kubekey_file NETWORK RUNTIME: the file is KubeKey's, and kk's afterwards. What only hosts made of containers need is below
+# `kubeletConfiguration`; KubeKey passes over what it does not know.
 kubekey_file() {
     local network=$1 calico=''
     # The lab's kernel has no IPIP.
@@ -34,7 +36,7 @@ kubekey_file() {
     version: $kubekey_kubernetes
     clusterName: cluster.local
     autoRenewCerts: true
-    containerManager: containerd
+    containerManager: $2
     proxyMode: iptables
     kubeletConfiguration:
       cgroupDriver: cgroupfs
@@ -73,8 +75,8 @@ YAML
 
 # Containers of the lab may not lower a score of the OOM killer, and have control groups of version 1. These files stay on the hosts.
 kubekey_host() {
-    on "$1" sh -e <<'SH'
-for unit in containerd etcd; do
+    on "$1" env runtime="$lab_runtime" sh -e <<'SH'
+for unit in containerd docker etcd; do
     mkdir -p /etc/systemd/system/$unit.service.d
     printf '[Service]\nOOMScoreAdjust=0\nNice=0\n' >/etc/systemd/system/$unit.service.d/lab.conf
 done
@@ -86,7 +88,12 @@ cat >/opt/lab/containerd <<'SCRIPT'
 grep -q '^version = 2' /etc/containerd/config.toml && ! grep -q restrict_oom /etc/containerd/config.toml || exit 0
 sed -i -e 's/SystemdCgroup = true/SystemdCgroup = false/' -e 's/^\( *\)sandbox_image = .*/&\n\1restrict_oom_score_adj = true\n\1disable_apparmor = true/' /etc/containerd/config.toml
 SCRIPT
-chmod 755 /opt/lab/containerd
+echo 'ExecStartPre=/opt/lab/docker' >>/etc/systemd/system/docker.service.d/lab.conf
+cat >/opt/lab/docker <<SCRIPT
+#!/bin/sh
+grep -q default-runtime /etc/docker/daemon.json || sed -i -e 's/=systemd/=cgroupfs/' -e 's|^{\$|{$runtime|' /etc/docker/daemon.json
+SCRIPT
+chmod 755 /opt/lab/containerd /opt/lab/docker
 SH
 }
 

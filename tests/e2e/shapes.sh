@@ -4,6 +4,8 @@
 # without a trace. Writes the table of docs/reliability.md. KK_SHAPES names some of them; KK_SHAPES_UPGRADE=0 leaves the upgrades out.
 # shellcheck source=tests/e2e/lib.sh
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
+# shellcheck source=tests/e2e/docker.sh
+source "$checkout/tests/e2e/docker.sh"
 # shellcheck source=tests/e2e/calicolib.sh
 source "$checkout/tests/e2e/calicolib.sh"
 # shellcheck source=tests/e2e/etcd_of_site.sh
@@ -97,29 +99,14 @@ dual_stack() {
     set_field kubeServiceCIDR 10.233.0.0/18,fd85:ee78:d8a6:8608::/112
 }
 
-# Containers of the lab may not lower their oom_score_adj, as Docker has those of pods do: its runtime leaves that out here. containerd has a
-# setting for it.
 shape_runtime() {
-    local host
     if grep -q '^    containerManager:' "$cluster_file"; then
         set_field containerManager "$1"
     else
         sed -i "s|^  kubernetes:\$|&\n    containerManager: $1|" "$cluster_file"
     fi
     [[ $1 == docker ]] || return 0
-    mkdir -p "$site/templates"
-    sed 's|^{$|&\n  "runtimes": {"lab": {"path": "/opt/lab/runc"}}, "default-runtime": "lab",|' "$checkout/templates/node-docker.json" \
-        >"$site/templates/node-docker.json"
-    for host in "${nodes[@]}"; do
-        on "$host" sh -c 'mkdir -p /opt/lab; cat >/opt/lab/runc; chmod 755 /opt/lab/runc' <<'RUNC'
-#!/bin/sh
-for word; do
-    [ "$before" != --bundle ] || sed -i 's/"oomScoreAdj":-[0-9]*/"oomScoreAdj":0/' "$word/config.json"
-    before=$word
-done
-exec /usr/local/sbin/runc "$@"
-RUNC
-    done
+    docker_in_lab "${nodes[@]}"
 }
 
 # --- what each of them has to do ------------------------------------------------------------------------------------
@@ -156,8 +143,6 @@ POD
 bridged=$(sysctl -n net.bridge.bridge-nf-call-iptables)
 pass_bridged() { sysctl -q -w net.bridge.bridge-nf-call-iptables="$1" net.bridge.bridge-nf-call-ip6tables="$1"; }
 trap 'pass_bridged "$bridged"; stop_balancer' EXIT
-
-runtimes() { kubectl get nodes -o jsonpath='{range .items[*]}{.status.nodeInfo.containerRuntimeVersion}{"\n"}{end}' | sed 's/:.*//' | sort -u; }
 
 # Nodes with Docker get containerd, and their pods go on.
 leave_docker() {

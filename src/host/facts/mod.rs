@@ -94,6 +94,8 @@ pub struct Facts {
     pub kubelet_conf: bool,
     /// kubeadm has written the administrator's credentials.
     pub admin_conf: bool,
+    /// The node had Docker when it was adopted, and has not left it since.
+    pub docker_adopted: bool,
     /// `/var/lib/etcd` holds a member's data.
     pub etcd_data: bool,
     /// kk has made a member of etcd of this host, and all members were healthy then.

@@ -133,6 +133,7 @@ fn read(facts: &mut Facts, key: &str, value: String) {
         }
         "kubelet-unsettled" => facts.kubelet_settings.unsettled = value == "yes",
         "ipvs-left" => facts.kubelet_settings.ipvs = value == "yes",
+        "docker-adopted" => facts.docker_adopted = value == "yes",
         "admin-conf" => facts.admin_conf = value == "yes",
         "etcd-data" => facts.etcd_data = value == "yes",
         "etcd-member" => facts.etcd_member = value == "yes",

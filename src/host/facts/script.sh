@@ -117,6 +117,7 @@ if [ -s /var/lib/kk/kubernetes/joined ]; then
   kk_setting spec.registry.containerdDataDir /etc/containerd/config.toml '^root = (.*)'
   kk_runtime=containerd
   [ -e /var/lib/kk/units/cri-docker.service ] && kk_runtime=docker
+  [ -e /etc/cri-docker/adopted ] && kk_runtime=docker && echo docker-adopted=yes
   printf 'made-with=spec.kubernetes.containerManager %s\n' "$kk_runtime"
   kk_setting spec.registry.dockerDataDir /etc/cri-docker/daemon.json '^ *"data-root": (.*),'
 fi

@@ -9,6 +9,12 @@ done
 cat /var/lib/kubelet/kubeadm-flags.env /var/lib/kubelet/instance-config.yaml /var/lib/kubelet/config.yaml 2>/dev/null |
   sed -n -e 's/.*--container-runtime-endpoint=\([^ "]*\).*/runtime=\1/p' -e 's/^containerRuntimeEndpoint: *"*\([^"]*\)"*$/runtime=\1/p' | head -n 1
 
+if pgrep -x cri-dockerd >/dev/null; then
+  timeout 20 docker info --format '{{printf "docker-version=%s\ndocker-data=%s\ndocker-storage-driver=%s" .ServerVersion .DockerRootDir .Driver}}' 2>/dev/null
+  [ ! -S /run/docker/containerd/containerd.sock ] || echo docker-own-containerd=yes
+  printf 'docker-others=%s\n' "$(timeout 20 docker ps --format '{{.Names}}' 2>/dev/null | grep -v '^k8s_' | head -n 10 | tr '\n' ' ')"
+fi
+
 kk_etcd=$(pgrep -x -o etcd)
 if [ -n "$kk_etcd" ]; then
   if [ -e /etc/kubernetes/manifests/etcd.yaml ]; then echo etcd=pod; else echo etcd=service; fi

@@ -1,5 +1,7 @@
 //! Nodes of a cluster that `kk` did not make: what they run, and how they become nodes that it knows.
 
+pub mod docker;
+
 use std::collections::BTreeMap;
 use std::time::Duration;
 
@@ -10,10 +12,23 @@ use secrecy::SecretString;
 use super::certs::{Adopted, Pair};
 use super::kubernetes::JOINED;
 use super::{Inputs, InstallError, etcd, folders, registry, runtime, shell};
-use crate::cluster::{Cluster, Host};
+use crate::cluster::{Cluster, ContainerManager, Host};
 use crate::host::Step;
 use crate::host::part::Part;
 use crate::printable;
+use docker::AdoptedDocker;
+
+/// What keeps a host from being adopted.
+#[derive(Debug)]
+pub struct Obstacle {
+    pub what: String,
+    pub hint: &'static str,
+}
+
+/// The hint for a node whose runtime `kk` cannot take over.
+fn to_containerd() -> &'static str {
+    "move the node to containerd first: drain it, and let its kubelet use containerd's socket"
+}
 
 /// What such a node says.
 #[derive(Default)]
@@ -21,7 +36,8 @@ pub struct AdoptedNode {
     /// With its `v`.
     pub kubelet: String,
     /// The socket of its container runtime: `unix:///run/containerd/containerd.sock`.
-    pub runtime: String,
+    runtime: String,
+    docker: AdoptedDocker,
     /// Whether etcd runs there, and its release without a `v`.
     pub etcd: Option<String>,
     /// Where that keeps its data.
@@ -40,6 +56,10 @@ pub fn parse(answer: &str) -> AdoptedNode {
     let mut seen = AdoptedNode::default();
     let mut etcd = (false, String::new());
     for (key, value) in answer.lines().filter_map(|line| line.split_once('=')) {
+        if let Some(key) = key.strip_prefix("docker-") {
+            seen.docker.read(key, value);
+            continue;
+        }
         match key {
             "kubelet" => seen.kubelet = printable::value(value),
             "runtime" => seen.runtime = printable::value(value),
@@ -57,6 +77,27 @@ pub fn parse(answer: &str) -> AdoptedNode {
 }
 
 impl AdoptedNode {
+    /// Why the runtime of the cluster file cannot take the place of the node's. `docker`: the version in the bundle.
+    pub fn obstacles_of_runtime(&self, cluster: &Cluster, docker: Option<&str>) -> Vec<Obstacle> {
+        let is_docker = self.runtime.contains("cri-dockerd");
+        let is_containerd = self.runtime.is_empty() || self.runtime.contains("containerd");
+        let wants_docker = cluster.spec.kubernetes.container_manager == ContainerManager::Docker;
+        let (what, hint) = match (is_docker, is_containerd, wants_docker) {
+            (true, _, true) => return self.docker.obstacles(cluster, docker.unwrap_or_default()),
+            (false, true, false) => return Vec::new(),
+            // So it is with a file of KubeKey that names no runtime.
+            (true, _, false) => (
+                "its container runtime is Docker".into(),
+                "set spec.kubernetes.containerManager to docker. After the adoption, kk cri migrate moves nodes to containerd",
+            ),
+            (false, true, true) => {
+                ("its container runtime is containerd".into(), "set spec.kubernetes.containerManager to containerd")
+            }
+            (false, false, _) => (format!("its container runtime is at {}", self.runtime), to_containerd()),
+        };
+        vec![Obstacle { what, hint }]
+    }
+
     /// The authorities, where the host has all of them; else the name of the file that is missing.
     pub fn authorities(&self) -> Result<Adopted, String> {
         let text = |name: &str| self.keys.get(name).cloned().ok_or_else(|| name.to_owned());
@@ -90,7 +131,12 @@ pub fn node(cluster: &Cluster) -> Step {
         format!("[ -s {JOINED} ]"),
         format!("mkdir -p /var/lib/kk/kubernetes\ndate -u +%FT%TZ >{JOINED}"),
     );
-    Step::new("adopt/node", "Adopt the node", vec![folders::adopted(cluster, &runtime::containerd::DATA), known])
+    let mut parts = vec![folders::adopted(cluster, &runtime::containerd::DATA)];
+    if cluster.spec.kubernetes.container_manager == ContainerManager::Docker {
+        parts.extend(docker::prepared(cluster));
+    }
+    parts.push(known);
+    Step::new("adopt/node", "Adopt the node", parts)
 }
 
 /// Where KubeKey has installed the registry, its images are those of kk's, which takes its place when the cluster file is applied.
@@ -119,5 +165,21 @@ mod tests {
         let seen = parse(&format!("{answer}etcd.key={}\n", text("etcd.key")));
         assert_eq!(seen.authorities().ok().unwrap().etcd_ca.certificate, "etcd.crt");
         assert_eq!(parse("").etcd, None);
+    }
+
+    #[test]
+    fn the_cluster_file_names_the_runtime_that_nodes_have() {
+        let found = |socket: &str, manager| {
+            let mut cluster = crate::plan::tests::cluster();
+            cluster.spec.kubernetes.container_manager = manager;
+            let docker = "docker-version=24.0.9\ndocker-data=/var/lib/docker\ndocker-storage-driver=overlay2\n";
+            let node = parse(&format!("runtime=unix:///var/run/{socket}.sock\n{docker}"));
+            node.obstacles_of_runtime(&cluster, Some("24.0.9")).pop().map(|obstacle| obstacle.what).unwrap_or_default()
+        };
+        let (containerd, docker) = (ContainerManager::Containerd, ContainerManager::Docker);
+        assert_eq!([found("cri-dockerd", docker), found("containerd/containerd", containerd)], [""; 2]);
+        assert_eq!(found("cri-dockerd", containerd), "its container runtime is Docker");
+        assert_eq!(found("containerd/containerd", docker), "its container runtime is containerd");
+        assert_eq!(found("crio/crio", containerd), "its container runtime is at unix:///var/run/crio/crio.sock");
     }
 }

@@ -20,10 +20,10 @@ use crate::install::fields::{MOUNT, MadeWith, fixed};
 use crate::install::folders::{self, ProgramFolder};
 use crate::install::templates::embedded;
 use crate::install::unsupported::Refusals;
-use crate::install::{Inputs, InstallError, config};
+use crate::install::{Inputs, InstallError, adopt, config};
 
 /// Settings of the engine, and what the proxy keeps.
-const SETTINGS: &str = "/etc/cri-docker";
+pub const SETTINGS: &str = "/etc/cri-docker";
 
 /// Its programs. A client of somebody else's may lie among those of all users.
 const PROGRAMS: &str = "/usr/local/libexec/cri-docker";
@@ -164,6 +164,7 @@ fn install(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
         Part::file(format!("{SETTINGS}/daemon.json"), settings),
         folders::marked(cluster, &DATA),
         unit("node-docker.service", docker),
+        adopt::docker::ended(),
         Part::service("node-docker.service", &versions[1]),
         archive("cri-dockerd", adapter, vec!["cri-dockerd/cri-dockerd".into()]),
         unit("cri-docker.service", cri),

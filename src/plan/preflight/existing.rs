@@ -125,10 +125,10 @@ fn is_ours(look: &HostUnderCheck, server: &str) -> bool {
 }
 
 fn runtime(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
-    // containerd is what kk itself installs; Docker and CRI-O never are.
+    // Only containerd has a unit of the same name where kk has installed it.
     for (unit, name) in RUNTIMES {
         let Some(found) = look.facts.unit(unit) else { continue };
-        if look.facts.kk && *name == "containerd" {
+        if look.facts.kk && *name == "containerd" || look.facts.docker_adopted && *name == "Docker" {
             continue;
         }
         let active = found.active && !look.facts.kk;
@@ -147,16 +147,23 @@ fn runtime(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
     }
 }
 
-/// A host for Harbor gets Docker from the bundle.
+/// A host for Harbor gets Docker from the bundle, and so does a node whose runtime it is.
 fn docker(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
+    let Some(found) = look.facts.unit("docker.service") else { return };
     let wanted = concerns::on(look.cluster, look.host).any(|concern| concern.components.contains(&"docker"));
-    if let Some(found) = look.facts.unit("docker.service").filter(|_| wanted) {
-        findings.push(look.error(
+    match (look.facts.docker_adopted, wanted) {
+        (false, true) => findings.push(look.error(
             "runtime",
             format!("Docker is installed there ({}), but not by kk", found.path),
-            "Harbor brings its own Docker: remove this one from the host, or choose another host. Its containers are \
-             not adopted.",
-        ));
+            "kk brings its own Docker: remove this one from the host, or choose another host.",
+        )),
+        // The registry does not have the images yet that containerd would ask for.
+        (true, false) if found.active => findings.push(look.error(
+            "runtime",
+            "it still runs the Docker that it was adopted with",
+            "Run kk apply first, with containerManager: docker in the cluster file.",
+        )),
+        _ => {}
     }
 }
 

@@ -151,6 +151,7 @@ fn what_a_host_prints() {
     kubelet: ~
     kubelet_conf: true
     admin_conf: false
+    docker_adopted: false
     etcd_data: false
     etcd_member: false
     etcd_version: 3.6.15

@@ -120,6 +120,9 @@ fn describe(name: &str, found: &ClusterAnswers) -> Value {
     if let Some(mode) = proxy["mode"].as_str().filter(|mode| !mode.is_empty()) {
         kubernetes["proxyMode"] = mode.into();
     }
+    if found.nodes.iter().any(|node| node.status.node_info.container_runtime_version.starts_with("docker://")) {
+        kubernetes["containerManager"] = "docker".into();
+    }
     let plugin = PLUGINS.iter().find(|(pods, _)| found.daemon_sets.iter().any(|set| set == pods));
     let pods = record["networking"]["podSubnet"].as_str().or_else(|| proxy["clusterCIDR"].as_str());
     let mut file = json!({
@@ -221,6 +224,14 @@ mod tests {
             (&json!("192.0.2.12"), &json!("v1.35.4"))
         );
         serde_json::from_value::<ClusterFile>(file).unwrap();
+    }
+
+    #[test]
+    fn nodes_keep_their_docker() {
+        let mut found = found("");
+        assert_eq!(describe("site", &found)["spec"]["kubernetes"].get("containerManager"), None);
+        found.nodes[1].status.node_info.container_runtime_version = "docker://24.0.9".into();
+        assert_eq!(describe("site", &found)["spec"]["kubernetes"]["containerManager"], "docker");
     }
 
     #[test]

@@ -201,3 +201,17 @@ fn data_folders_are_nobody_elses() {
     Error: store: /mnt/registry holds files that are not kk's: a b, c [folders]
     ");
 }
+
+#[test]
+fn the_docker_of_an_adopted_node() {
+    let with = |manager, active| {
+        found(|cluster, facts| {
+            cluster.spec.kubernetes.container_manager = manager;
+            let worker = on(facts, "worker");
+            (worker.kk, worker.docker_adopted, worker.units) = (true, true, vec![unit("docker.service", active)]);
+        })
+    };
+    let (docker, containerd) = (crate::cluster::ContainerManager::Docker, crate::cluster::ContainerManager::Containerd);
+    assert_eq!([with(docker, true), with(docker, false), with(containerd, false)], [""; 3]);
+    assert_eq!(with(containerd, true), "Error: worker: it still runs the Docker that it was adopted with [runtime]\n");
+}
