@@ -7,7 +7,7 @@
 
 use std::collections::BTreeSet;
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::mirrors::CERTS;
 use crate::cluster::{Cluster, ContainerManager, Host};
@@ -120,23 +120,29 @@ fn refuses(cluster: &Cluster, found: &mut Refusals) {
     );
 }
 
+/// Whether Docker needs no network but its proxy. Settings of a site may have it send logs to another host.
+fn has_local_logs(settings: &str) -> bool {
+    let settings: Value = serde_json::from_str(settings).unwrap_or_default();
+    matches!(settings["log-driver"].as_str(), None | Some("json-file" | "local" | "journald"))
+}
+
 /// Docker, its proxy and the adapter, running.
 fn install(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     let cluster = inputs.cluster;
     let allowed: BTreeSet<&String> =
         cluster.spec.registry.auths.values().flat_map(|auth| &auth.allowed_hosts).collect();
-    let render = |name: &str| {
-        let values = json!({
-            "settings": SETTINGS, "data": (DATA.path)(cluster), "hosts": CERTS,
-            "programs": PROGRAMS, "program": PROXY, "port": PROXY_PORT, "socket": ContainerManager::Docker.socket(),
-            "systemd": super::has_systemd_cgroups(cluster), "dual_stack": cluster.spec.network.is_dual_stack(),
-            "allowed": allowed, "sandbox": inputs.image_of_release("registry.k8s.io/pause")?,
-        });
-        inputs.templates.render(name, values)
-    };
+    let mut values = json!({
+        "settings": SETTINGS, "data": (DATA.path)(cluster), "hosts": CERTS,
+        "programs": PROGRAMS, "program": PROXY, "port": PROXY_PORT, "socket": ContainerManager::Docker.socket(),
+        "systemd": super::has_systemd_cgroups(cluster), "dual_stack": cluster.spec.network.is_dual_stack(),
+        "allowed": allowed, "sandbox": inputs.image_of_release("registry.k8s.io/pause")?,
+    });
+    let settings = inputs.templates.render("node-docker.json", &values)?;
+    values["local_logs"] = has_local_logs(&settings).into();
+    let render = |name: &str| inputs.templates.render(name, &values);
     let [program, engine, adapter] =
         [inputs.source("kk", host)?, inputs.source("docker", host)?, inputs.source("cri-dockerd", host)?];
-    let [proxy, settings] = [render("registry-proxy.service")?, render("node-docker.json")?];
+    let proxy = render("registry-proxy.service")?;
     let [docker, cri] = [render("node-docker.service")?, render("cri-docker.service")?];
     let version = |texts: &str, sha256: &Digest| Digest::of(format!("{texts}{sha256}").as_bytes()).hex();
     let versions = [
@@ -171,4 +177,15 @@ fn install(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
         Part::service("cri-docker.service", &versions[2]),
     ];
     Ok(Step::new("runtime/docker", format!("Install Docker {}", inputs.component("docker", host)?.version), parts))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_docker_that_sends_logs_keeps_its_network() {
+        assert!(has_local_logs(r#"{"log-driver": "json-file"}"#) && has_local_logs("{}"));
+        assert!(!has_local_logs(r#"{"log-driver": "syslog", "log-opts": {"syslog-address": "udp://192.0.2.9:514"}}"#));
+    }
 }
