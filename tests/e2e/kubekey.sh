@@ -28,6 +28,8 @@ verb() {
     shift
     before=$(date +%s.%N)
     seconds_of kk "kubekey-$network-$name" "$@"
+    # An API that is still away belongs to this row.
+    eventually 120 "the API answers" answered_after "$(date +%s.%N)" 2>/dev/null
     changed=$(sed -nE 's/^.* hosts?, ([0-9]+) changed.*/\1/p' "$work/log/kubekey-$network-$name.log" | tail -n 1)
     now=$(wc -l <"$calls")
     away=$(awk -v since="$before" '$1 >= since { if (last && $1 - last > worst) worst = $1 - last } { last = $1 } END { printf "%.1f", worst }' "$probes")
@@ -35,6 +37,7 @@ verb() {
     called=$now lost=$(grep -c lost "$calls" || true)
     tail -n 1 "$table" >&2
 }
+answered_after() { awk -v since="$1" 'END { exit !($1 > since) }' "$probes"; }
 words() {
     local word
     for word; do
