@@ -47,6 +47,7 @@ lock_cache() {
         say "another build works in $(cache_dir); waiting for it to end"
         flock 9
     fi
+    export KK_HOLDS_CACHE=yes
 }
 
 log_file() {
@@ -62,8 +63,11 @@ build_once() {
     local thing=$1/$2 function=$3 final tmp started=$SECONDS
     final=$(built "$1" "$2")
     [[ ! -d $final ]] || return 0
+    if [[ ! ${KK_HOLDS_CACHE:-} ]]; then
+        (lock_cache; build_once "$@")
+        return
+    fi
     say "building $thing"
-    mkdir -p "$(cache_dir)/tmp"
     tmp=$(mktemp -d "$(cache_dir)/tmp/build.XXXXXX")
     chmod 755 "$tmp"
     "$function" "$2" "$tmp"
