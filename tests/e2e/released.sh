@@ -17,9 +17,10 @@ build_released() {
     local revision=$1 dir=$2 source
     source=$(mktemp -d "$(cache_dir)/tmp/released.XXXXXX")
     git -C "$checkout" archive "$revision" | tar -x -C "$source"
-    # What it is made of has been compiled for this machine by the unit tests.
+    # What it is made of has been compiled for this machine by the unit tests, without debug information.
     local target=${CARGO_TARGET_DIR:-$checkout/target}
-    CARGO_TARGET_DIR=$target cargo build --manifest-path "$source/Cargo.toml" --locked --bin kk >"$(log_file released)" 2>&1 ||
+    CARGO_TARGET_DIR=$target cargo build --manifest-path "$source/Cargo.toml" --locked --bin kk \
+        --config 'profile.dev.package."*".debug=false' >"$(log_file released)" 2>&1 ||
         { tail -n 20 "$(log_file released)" >&2; fail "kk of $revision does not build"; }
     cp "$target/debug/kk" "$dir/kk"
     rm -rf "$source"
