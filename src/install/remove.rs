@@ -3,7 +3,7 @@
 use super::concern::ConcernHosts;
 use super::concerns::{self, data_folders, leaves};
 use super::etcd::{self, members};
-use super::{adopt, docker, endpoint, folders, kubekey, os, runtime, service_route};
+use super::{docker, endpoint, folders, kubekey, os, runtime, service_route};
 use crate::cluster::{Cluster, Host, Role};
 use crate::host::part::{Absent, FileBlock, Part};
 use crate::host::{Clearing, Step, quote, quote_all};
@@ -33,7 +33,7 @@ pub fn kubernetes(cluster: &Cluster) -> Step {
         format!("kk_docker={data}\n{END_CONTAINERS}{call}")
     };
     parts.extend([
-        adopt::docker::ended(),
+        runtime::docker::no_earlier_docker(),
         Part::stopped("containerd.service"),
         Part::command(
             "Stop remaining containers and unmount their file systems",

@@ -4,7 +4,7 @@
 use super::{Obstacle, to_containerd};
 use crate::cluster::Cluster;
 use crate::host::part::Part;
-use crate::install::runtime::docker::{DATA, SETTINGS};
+use crate::install::runtime::docker::{ADOPTED, DATA, SETTINGS};
 use crate::install::{folders, shell};
 use crate::printable;
 
@@ -66,33 +66,22 @@ impl AdoptedDocker {
     }
 }
 
-/// It goes with the settings of `kk`'s Docker. Facts tell of it.
-fn mark() -> String {
-    format!("{SETTINGS}/adopted")
-}
-
 fn script(call: &str) -> String {
-    let values = shell::values(&[("mark", &mark()), ("settings", "/etc/docker/daemon.json")]);
+    let values = shell::values(&[("settings", "/etc/docker/daemon.json")]);
     format!("{values}{}{call}", include_str!("docker.sh"))
 }
 
 /// The containers of the node outlive its Docker from now on.
 pub(super) fn prepared(cluster: &Cluster) -> [Part; 3] {
-    let mark = mark();
     [
         Part::command("Let containers outlive their Docker", script("kk_restores"), script("kk_restore")),
         folders::adopted(cluster, &DATA),
         Part::command(
             "Record that the node has Docker",
-            format!("[ -e {mark} ]"),
-            format!("mkdir -p {SETTINGS}\n: >{mark}"),
+            format!("[ -e {ADOPTED} ]"),
+            format!("mkdir -p {SETTINGS}\n: >{ADOPTED}"),
         ),
     ]
-}
-
-/// The Docker that the node had before runs no more. On other hosts nothing happens.
-pub fn ended() -> Part {
-    Part::command("Stop the Docker that kk did not start", script("kk_has_ended"), script("kk_end"))
 }
 
 #[cfg(test)]

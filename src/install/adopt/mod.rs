@@ -1,6 +1,6 @@
 //! Nodes of a cluster that `kk` did not make: what they run, and how they become nodes that it knows.
 
-pub mod docker;
+mod docker;
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -20,10 +20,13 @@ use crate::install::fields::{MOUNT, MadeWith, fixed};
 use crate::install::folders::{self, ProgramFolder};
 use crate::install::templates::embedded;
 use crate::install::unsupported::Refusals;
-use crate::install::{Inputs, InstallError, adopt, config};
+use crate::install::{Inputs, InstallError, config, shell};
 
 /// Settings of the engine, and what the proxy keeps.
 pub const SETTINGS: &str = "/etc/cri-docker";
+
+/// There on a node that had Docker when it was adopted. It goes with the settings. Facts tell of it.
+pub const ADOPTED: &str = "/etc/cri-docker/adopted";
 
 /// Its programs. A client of somebody else's may lie among those of all users.
 const PROGRAMS: &str = "/usr/local/libexec/cri-docker";
@@ -79,6 +82,13 @@ pub const DOCKER: Concern = Concern {
     templates: embedded!["cri-docker.service", "node-docker.json", "node-docker.service", "registry-proxy.service"],
     ..NOTHING
 };
+
+/// The Docker that an adopted node had before runs no more. On other hosts nothing happens.
+pub fn no_earlier_docker() -> Part {
+    let values = shell::values(&[("mark", ADOPTED)]);
+    let script = |call: &str| format!("{values}{}{call}", include_str!("earlier_docker.sh"));
+    Part::command("Stop the Docker that kk did not start", script("kk_has_ended"), script("kk_end"))
+}
 
 /// The client is on the path no more, if it was ours.
 pub fn no_client() -> Part {
@@ -170,7 +180,7 @@ fn install(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
         Part::file(format!("{SETTINGS}/daemon.json"), settings),
         folders::marked(cluster, &DATA),
         unit("node-docker.service", docker),
-        adopt::docker::ended(),
+        no_earlier_docker(),
         Part::service("node-docker.service", &versions[1]),
         archive("cri-dockerd", adapter, vec!["cri-dockerd/cri-dockerd".into()]),
         unit("cri-docker.service", cri),
