@@ -11,6 +11,7 @@ use crate::host::{Step, quote};
 
 /// How long an API server that begins may refuse what it is asked.
 const PATIENCE: Duration = Duration::from_secs(60);
+const MOVE_DNS: &str = include_str!("drain_dns.sh");
 /// An annotation of nodes that kk has cordoned, as long as they are.
 pub const MARK: &str = "kk.dev/cordoned-for";
 
@@ -47,7 +48,7 @@ pub fn drain(node: &str, limit: Duration, force: bool) -> Step {
     );
     let script = |call: &str| {
         format!(
-            "{}{}kk_pods() {{ {}; }}\n{}{call}",
+            "{}{}kk_pods() {{ {}; }}\n{MOVE_DNS}{}{call}",
             shell::values(&[
                 ("node", node),
                 ("seconds", &limit.as_secs().to_string()),
@@ -60,8 +61,8 @@ pub fn drain(node: &str, limit: Duration, force: bool) -> Step {
         )
     };
     let title = format!("Drain {node} within {} s", limit.as_secs());
-    let empty = Part::command(title, script("kk_is_drained"), script("kk_drain"))
-        .within(limit + Duration::from_secs(120))
+    let empty = Part::command(title, script("kk_is_drained"), script("kk_move_dns\nkk_drain"))
+        .within(limit + Duration::from_secs(180))
         .settling(Duration::from_secs(30));
     Step::new("nodes/drain", format!("Drain node {node}"), vec![cordon, empty])
 }
@@ -239,6 +240,48 @@ mod tests {
         assert!(holds(":"), "it has never joined");
         assert!(!holds("printf 'node4 '"));
         assert!(!holds("return 1"), "a question that fails is no answer");
+    }
+
+    /// What is asked of the API before node4 is drained, where CoreDNS has these pods at one look after the other.
+    fn asked_for_dns(looks: &[&str], eviction: &str) -> String {
+        let folder = tempfile::tempdir().unwrap();
+        for (number, pods) in looks.iter().enumerate() {
+            std::fs::write(folder.path().join(format!("look{number}")), pods).unwrap();
+        }
+        let script = format!(
+            r#"kk_node=node4
+            sleep() {{ :; }}
+            kk_kubectl() {{
+              if [ "$1" = create ]; then cat >/dev/null; echo "$3" | cut -d/ -f7 >>asked; {eviction}; return; fi
+              echo look >>asked; set -- look*; cat "$1" && rm "$1"
+            }}
+            {MOVE_DNS}kk_move_dns; xargs <asked"#
+        );
+        let output = Command::new("sh").args(["-ec", &script]).current_dir(folder.path()).output().unwrap();
+        assert!(output.status.success(), "{output:?}");
+        String::from_utf8(output.stdout).unwrap().trim().to_owned()
+    }
+
+    #[test]
+    fn coredns_is_ready_elsewhere_before_its_last_pod_goes() {
+        let alone = "a node4 <none> True <none>\n";
+        let [both, ending, unplaced, starting, ready, nowhere] = [
+            "b node4 <none> True <none>",
+            "b node4 2026-01-01T00:00:00Z True <none>",
+            "c <none> <none> <none> <none>",
+            "c node1 <none> False <none>",
+            "c node1 <none> True <none>",
+            "c <none> <none> <none> Unschedulable",
+        ]
+        .map(|other| format!("{alone}{other}\n"));
+        let moves = [&both, &ending, &unplaced, &starting, &ready].map(String::as_str);
+        assert_eq!(asked_for_dns(&moves, "true"), "look b look look look look");
+        assert_eq!(asked_for_dns(&[&starting, &ready], "true"), "look look", "the drain before has evicted one");
+        assert_eq!(asked_for_dns(&[&both, &nowhere], "true"), "look b look", "the only node");
+        assert_eq!(asked_for_dns(&[&both], "false"), "look b", "a budget refuses");
+        for nothing_to_do in [&ready, alone, ""] {
+            assert_eq!(asked_for_dns(&[nothing_to_do], "true"), "look");
+        }
     }
 
     #[test]

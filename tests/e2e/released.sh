@@ -149,6 +149,11 @@ healthy
 name_present "$cluster_file"
 verb 0 upgrade "${reach[@]}" -a "$bundle" --yes
 healthy
+# On two nodes, the last drain finds all of CoreDNS on its node.
+kubectl -n kube-system get pods -l k8s-app=kube-dns -o json | jq -e '[.items[].metadata.creationTimestamp] as $made
+    | [.items[].status.conditions[] | select(.type == "Ready").lastTransitionTime] | min <= ($made | max)' >/dev/null ||
+    fail "both pods of CoreDNS were evicted at once"
+ok "one pod of CoreDNS was ready before the other one was evicted"
 verb 0 status "${reach[@]}"
 end_asking
 verb 0 delete node node4 "${reach[@]}" --yes
