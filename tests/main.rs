@@ -7,6 +7,7 @@
 mod cli;
 mod common;
 mod config;
+mod corpus;
 mod delta;
 mod disk;
 mod docs;

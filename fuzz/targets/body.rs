@@ -1,7 +1,7 @@
 //! A tar whose first two entries are right: an inventory, which is the input up to its first zero, and the checksum that
 //! fits it. So what follows is reached, which hardly any change of a whole bundle does.
 
-use crate::memory;
+use super::memory;
 
 pub fn run(bytes: &[u8]) {
     let end = bytes.iter().position(|byte| *byte == 0).unwrap_or(bytes.len());

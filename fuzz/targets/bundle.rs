@@ -1,6 +1,6 @@
 //! A whole bundle, in each spelling.
 
-use crate::memory;
+use super::memory;
 
 pub fn run(bytes: &[u8]) {
     memory::read(bytes);

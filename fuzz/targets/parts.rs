@@ -8,7 +8,7 @@ use kk::bundle::parts::{BundleLocation, PartHeader, find};
 use kk::bundle::{Bundle, VerifyDepth};
 use kk::event::silent;
 
-use crate::memory;
+use super::memory;
 
 /// Where the checksum of a header lies.
 const CHECKED: usize = 480;
