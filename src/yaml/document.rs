@@ -1,6 +1,9 @@
 //! A file that was read: its documents, and the way from one of them to a struct.
 
+use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::path::Path as FilePath;
+use std::sync::{Arc, Mutex, PoisonError};
 
 use schemars::JsonSchema;
 use serde::de::DeserializeOwned;
@@ -13,6 +16,13 @@ use super::parse::{self, MAX_BYTES, YamlFault};
 use super::signs::{self, ForeignSign, foreign};
 use super::{Diagnostic, Diagnostics, LoadError, Problem};
 use crate::disk::{self, DocumentKind};
+
+/// Returns the schema of `T`. Generating it takes longer than reading a file, so each is generated once.
+fn schema_of<T: JsonSchema>() -> Arc<Value> {
+    static SCHEMAS: Mutex<BTreeMap<Cow<'static, str>, Arc<Value>>> = Mutex::new(BTreeMap::new());
+    let mut schemas = SCHEMAS.lock().unwrap_or_else(PoisonError::into_inner);
+    schemas.entry(T::schema_id()).or_insert_with(|| Arc::new(schemars::schema_for!(T).into())).clone()
+}
 
 /// A file's text as trees, with the faults of the YAML that did not keep it from being read.
 pub struct ParsedFile {
@@ -101,8 +111,7 @@ impl ParsedFile {
             let found = vec![SchemaProblem { at: root.locate(&problem.path), problem }];
             return Err(self.diagnostics(found));
         }
-        let schema = Value::from(schemars::schema_for!(T));
-        let conformed = conform(root, &schema);
+        let conformed = conform(root, &schema_of::<T>());
         let mut found = conformed.found;
         for document in self.documents.iter().skip(1) {
             let other = document.text_of("kind").unwrap_or_default();
