@@ -7,18 +7,7 @@ use std::path::{Path, PathBuf};
 use tempfile::TempDir;
 
 use crate::common::command::{fails, kk, succeeds};
-
-/// Bytes that do not compress, told apart by `seed`.
-fn noise(seed: u64, length: usize) -> Vec<u8> {
-    let mut state = seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1;
-    let mut next = || {
-        state ^= state << 13;
-        state ^= state >> 7;
-        state ^= state << 17;
-        state as u8
-    };
-    (0..length).map(|_| next()).collect()
-}
+use crate::common::images::noise;
 
 const LARGE: usize = 300_000;
 const SMALL: usize = 40_000;

@@ -186,7 +186,7 @@ mod tests {
                     total += bytes.len();
                     let (at, end) = (offset as usize, offset as usize + bytes.len());
                     let whole = given.entry(format!("{} {stored}", member.path)).or_default();
-                    whole.resize(whole.len().max(end), 0);
+                    whole.extend_from_slice(&vec![0; end.saturating_sub(whole.len())]);
                     whole[at..end].copy_from_slice(bytes);
                     Ok(())
                 })

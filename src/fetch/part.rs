@@ -19,7 +19,7 @@ use crate::disk::{self, DocumentKind, FileAccess};
 /// loss of power, and nothing would show it.
 ///
 /// Syncing one file makes a journaling file system write what others brought too, so it is done seldom.
-const SYNC_EVERY: u64 = 64 << 20;
+const SYNC_EVERY: u64 = if cfg!(test) { 2 << 20 } else { 64 << 20 };
 
 /// How much of a part in a bundle arrives between two notes of it.
 const NOTE_EVERY: u64 = 1 << 20;

@@ -241,14 +241,15 @@ mod tests {
 
     #[test]
     fn a_damaged_image_is_an_error_and_nothing_worse() {
-        let image = image(&[("Packages", "index"), ("a/socat_1.7_amd64.deb", "deep")]);
+        let mut image = image(&[("Packages", "index"), ("a/socat_1.7_amd64.deb", "deep")]);
         let used = image.len().min(64 * SECTOR as usize);
         for at in (16 * SECTOR as usize..used).step_by(7) {
-            for value in [0, 1, 0x7f, 0xff] {
-                let mut damaged = image.clone();
-                damaged[at] = value;
-                let _ = from_iso(&mut io::Cursor::new(damaged), io::sink());
+            let intact = image[at];
+            for value in [0, 1, 0x7f, 0xff].into_iter().filter(|value| *value != intact) {
+                image[at] = value;
+                let _ = from_iso(&mut io::Cursor::new(&image), io::sink());
             }
+            image[at] = intact;
         }
         for length in (0..used).step_by(1500) {
             let _ = from_iso(&mut io::Cursor::new(&image[..length]), io::sink());

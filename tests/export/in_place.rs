@@ -121,7 +121,9 @@ async fn a_disk_that_ran_full_is_named_and_the_export_goes_on_with_room() {
     success(world.export(&["-o", "whole.tar"]));
     kill_amid_a_download(&world, disk.path());
     let (others, output) = (disk.path().join("others"), disk.path().join("one.tar"));
-    std::io::copy(&mut std::io::repeat(1), &mut fs::File::create(&others).unwrap()).unwrap_err();
+    let (mut filler, block) = (fs::File::create(&others).unwrap(), vec![1; 1 << 20]);
+    while std::io::Write::write_all(&mut filler, &block).is_ok() {}
+    drop(filler);
 
     let (_, error) = failure(export_into(&world, disk.path()).output().unwrap());
     assert!(error.contains(disk.path().to_str().unwrap()) && error.contains("Free some space"), "{error}");

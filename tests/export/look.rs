@@ -20,15 +20,15 @@ async fn a_bundle_is_shown_as_tables() {
     helm         v3.22.0  amd64  2.9 MiB
 
     IMAGE                        PLATFORMS    DIGEST               SIZE
-    registry.test/team/app:v1    linux/amd64  sha256:4bf191b02844  207.5 KiB
-    registry.test/team/other:v1  linux/amd64  sha256:bef82af01c05  207.3 KiB
+    registry.test/team/app:v1    linux/amd64  sha256:f386ac7c67ea  207.5 KiB
+    registry.test/team/other:v1  linux/amd64  sha256:d8f8c9934837  207.2 KiB
 
     FILE           SIZE
     manifest.lock  4.0 KiB
     manifest.yaml  317 B
     sbom.cdx.json  8.3 KiB
 
-    3 components 3.3 MiB, 2 images in 9 blobs 414.7 KiB, in all 3.8 MiB
+    3 components 3.3 MiB, 2 images in 9 blobs 414.6 KiB, in all 3.8 MiB
     ");
 }
 
@@ -66,7 +66,7 @@ async fn what_changed_between_two_bundles_is_told() {
 
     let shown = success(world.run(&["artifact", "diff", "one.tar", "two.tar.gz"]));
     assert!(shown.contains("\nCOMPONENT\n- helm amd64: v3.22.0 ("), "{shown}");
-    assert!(shown.contains("\nIMAGE\n~ registry.test/team/app:v1: sha256:4bf191b02844 -> sha256:"), "{shown}");
+    assert!(shown.contains("\nIMAGE\n~ registry.test/team/app:v1: sha256:f386ac7c67ea -> sha256:"), "{shown}");
     assert!(shown.contains("\n~ manifest.lock: ") && !shown.contains("cri-dockerd"), "{shown}");
     assert!(shown.contains("a delta bundle carries 7 entries, "), "{shown}");
 

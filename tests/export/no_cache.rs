@@ -15,11 +15,11 @@ const ARCHIVE: &str = "/example.org/archive.tgz";
 /// Compressed there.
 const PROGRAM: &str = "/example.org/program";
 
-/// With two large files besides: 40 MB that are stored, and 60 MB that compress well.
-async fn large() -> World {
+/// With two large files besides, of so many MB together: two fifths are stored, and the rest compresses well.
+async fn large(megabytes: usize) -> World {
     let world = World::new().await;
-    world.files.put(ARCHIVE, noise(3, 40_000_000));
-    world.files.put(PROGRAM, program(60_000_000));
+    world.files.put(ARCHIVE, noise(3, megabytes * 400_000));
+    world.files.put(PROGRAM, program(megabytes * 600_000));
     let files = "  files:
     - {name: archive.tgz, url: https://example.org/archive.tgz}
     - {name: program, url: https://example.org/program}
@@ -31,7 +31,7 @@ async fn large() -> World {
 /// Half noise, half repetition, so that it compresses to about a half.
 fn program(length: usize) -> Vec<u8> {
     let mut bytes = Vec::with_capacity(length + 8192);
-    let noise = noise(4, length);
+    let noise = noise(4, length / 2 + 4096);
     for piece in noise.chunks(4096) {
         bytes.extend_from_slice(piece);
         bytes.extend_from_slice(&[piece.first().copied().unwrap_or(0); 4096]);
@@ -96,7 +96,7 @@ async fn nothing_is_kept_but_the_bundle_and_the_record() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn no_more_room_is_taken_than_the_bundle_takes() {
-    let world = large().await;
+    let world = large(100).await;
     for name in ["one.tar.gz", "one.tar"] {
         let mut running = world
             .kk(&["artifact", "export", "-m", "manifest.yaml", "-o", name, "--no-cache"])
@@ -128,7 +128,7 @@ async fn no_more_room_is_taken_than_the_bundle_takes() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn killed_while_it_packs_it_fetches_nothing_again() {
-    let world = large().await;
+    let world = large(40).await;
     success(world.export(&["-o", "reference.tar.gz"]));
     success(world.export(&["-o", "reference.tar"]));
     for name in ["one.tar.gz", "one.tar"] {
@@ -176,9 +176,9 @@ async fn killed_while_it_packs_it_fetches_nothing_again() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn killed_while_it_fetches_it_goes_on_where_it_was() {
-    let world = large().await;
+    let world = large(15).await;
     success(world.export(&["-o", "reference.tar.gz"]));
-    world.files.fail(PROGRAM, &[Fault::StallAfter(20_000_000)]);
+    world.files.fail(PROGRAM, &[Fault::StallAfter(6_000_000)]);
     world.files.fail(HELM, &[Fault::StallAfter(2_000_000)]);
     let mut running = world
         .kk(&["artifact", "export", "-m", "manifest.yaml", "-o", "one.tar.gz", "--no-cache"])
@@ -191,9 +191,9 @@ async fn killed_while_it_fetches_it_goes_on_where_it_was() {
         let length = |part: &fs::DirEntry| part.metadata().map_or(0, |part| part.len());
         parts.map(|part| (part.file_name().to_string_lossy().ends_with(".frames"), length(&part))).collect::<Vec<_>>()
     };
-    // 19 whole MiB of the program, in frames of about half their size.
+    // 5 whole MiB of the program, in frames of about half their size.
     let arrived = |parts: &[(bool, u64)]| {
-        parts.contains(&(false, 2_000_000)) && parts.iter().any(|(frames, length)| *frames && *length > 19 << 19)
+        parts.contains(&(false, 2_000_000)) && parts.iter().any(|(frames, length)| *frames && *length > 5 << 19)
     };
     while !arrived(&parts()) {
         assert!(Instant::now() < end, "{:?}", parts());
@@ -207,13 +207,13 @@ async fn killed_while_it_fetches_it_goes_on_where_it_was() {
     assert!(log.contains(&format!("GET {HELM} bytes=2000000-")), "{log:?}");
     let program = log.iter().find_map(|line| line.strip_prefix(&format!("GET {PROGRAM} bytes="))).unwrap();
     let from: u64 = program.trim_end_matches('-').parse().unwrap();
-    assert!((18 << 20..=20_000_000).contains(&from), "{log:?}");
+    assert!((4 << 20..=6_000_000).contains(&from), "{log:?}");
     assert!(world.read("one.tar.gz") == world.read("reference.tar.gz"));
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn what_rots_beside_the_output_is_fetched_again() {
-    let world = large().await;
+    let world = large(60).await;
     success(world.export(&["-o", "reference.tar.gz"]));
     let mut running = world
         .kk(&["artifact", "export", "-m", "manifest.yaml", "-o", "one.tar.gz", "--no-cache"])

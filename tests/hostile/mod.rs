@@ -73,7 +73,7 @@ fn an_inventory_of_too_many_blobs_is_refused() {
     let folder = TempDir::new().unwrap();
     let mut json = format!("{START}\"arches\": [], \"components\": [], \"images\": [], \"files\": [], \"blobs\": [");
     let blake3 = "0".repeat(64);
-    for number in 0..300_000 {
+    for number in 0..200_001 {
         let comma = if number == 0 { "" } else { "," };
         json += &format!(
             "{comma}{{\"digest\":\"sha256:{number:064x}\",\"size\":1,\"blake3\":\"{blake3}\",\"mediaType\":\"x\"}}"
@@ -81,7 +81,7 @@ fn an_inventory_of_too_many_blobs_is_refused() {
     }
     with_inventory(&folder, &(json + "]}"));
     let told = refused(&folder, "x.tar", 384);
-    assert!(told.contains("it lists 300000 entries; at most 200000 are allowed"), "{told}");
+    assert!(told.contains("it lists 200001 entries; at most 200000 are allowed"), "{told}");
 }
 
 #[test]
@@ -126,12 +126,12 @@ fn entries_without_end_after_the_last_are_refused() {
 #[test]
 fn files_that_decompress_to_much_are_refused_without_it() {
     let folder = TempDir::new().unwrap();
-    let zeros = || io::repeat(0).take(1 << 28);
+    let zeros = vec![0; 1 << 28];
     let mut gzip = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());
-    io::copy(&mut zeros(), &mut gzip).unwrap();
+    gzip.write_all(&zeros).unwrap();
     fs::write(folder.path().join("x.tar.gz"), gzip.finish().unwrap()).unwrap();
     let mut packed = Vec::new();
-    zstd::stream::copy_encode(zeros(), &mut packed, 1).unwrap();
+    zstd::stream::copy_encode(zeros.as_slice(), &mut packed, 1).unwrap();
     fs::write(folder.path().join("x.tar.zst"), packed).unwrap();
     for name in ["x.tar.gz", "x.tar.zst"] {
         let told = refused(&folder, name, 128);

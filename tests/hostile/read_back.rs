@@ -1,11 +1,11 @@
 //! Files that hosts would get, read by what reads them there: each must say what its field says.
 
-use kk::host::part::{Content, Part};
-use secrecy::ExposeSecret;
+use kk::host::part::Part;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
 use super::fields::PLAIN;
+use super::ground::text_of;
 use super::haproxy;
 use super::plans::Steps;
 
@@ -28,13 +28,7 @@ pub fn compare(plain: &Steps, hostile: &Steps, text: &str) {
 fn files(steps: &Steps) -> Vec<(String, String)> {
     let parts = steps.iter().flat_map(|(_, step)| &step.parts);
     let files = parts.filter_map(|part| match part {
-        Part::File(file) => {
-            let content = match &file.content {
-                Content::Plain(text) => text.clone(),
-                Content::Secret(text) => text.expose_secret().to_owned(),
-            };
-            Some((file.path.clone(), content))
-        }
+        Part::File(file) => Some((file.path.clone(), text_of(&file.content).to_owned())),
         Part::Block(block) => Some((block.path.clone(), block.content.to_string())),
         _ => None,
     });

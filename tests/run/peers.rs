@@ -20,6 +20,7 @@ use kk::plan::{Order, Plan, Stage, Task};
 use kk::run::{Command, ContentSource, Executor, Journal, Operator, RunSummary};
 
 use super::Login;
+use crate::common::images::noise;
 use crate::common::sshd::{self, Sshd};
 
 /// Large enough to be worth a peer.
@@ -28,12 +29,8 @@ const SIZE: u64 = (9 << 20) + 5;
 /// Stands in paths where each host has its own folder.
 const OWN: &str = "KK-OWN-FOLDER";
 
-fn byte(seed: u8, index: u64) -> u8 {
-    (index.wrapping_mul(2_654_435_761) >> 13) as u8 ^ seed
-}
-
-fn bytes(seed: u8) -> Vec<u8> {
-    (0..SIZE).map(|index| byte(seed, index)).collect()
+fn bytes(seed: u64) -> Vec<u8> {
+    noise(seed, SIZE as usize)
 }
 
 /// A bundle of two files, and how many bytes of it were read.

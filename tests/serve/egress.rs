@@ -95,7 +95,9 @@ impl Lure {
 fn push(world: &World, arguments: &[&str], proxy: &str) -> (Output, BTreeSet<String>) {
     let trace = world.path("trace");
     let mut strace = Command::new("strace");
-    strace.args(["-f", "-qq", "-s", "512", "-e", "trace=connect,sendto,sendmsg,sendmmsg", "-o"]).arg(&trace);
+    strace
+        .args(["-f", "--seccomp-bpf", "-qq", "-s", "512", "-e", "trace=connect,sendto,sendmsg,sendmmsg", "-o"])
+        .arg(&trace);
     strace.arg(env!("CARGO_BIN_EXE_kk")).args(["artifact", "images", "push", "-a", "images.tar"]).args(arguments);
     strace.current_dir(world.folder.path()).env("HOME", world.folder.path()).env("DOCKER_CONFIG", world.path("docker"));
     for name in ["HTTP_PROXY", "http_proxy", "HTTPS_PROXY", "https_proxy", "ALL_PROXY", "all_proxy"] {

@@ -271,16 +271,17 @@ fn hold_rows(made: Cluster, within: &str) {
             live.hosts = live.hosts.into_iter().map(|(name, host)| (name.replace("node1", "other"), host)).collect();
         }
         let refused: Vec<&str> = refused(changed, &live).iter().map(|refused| refused.path).collect();
-        let acts = planned(changed, &keys.clone(), None).as_ref() != Ok(&new);
+        let acts = || planned(changed, &keys.clone(), None).as_ref() != Ok(&new);
         let follows = refused.is_empty() && planned(changed, &keys.clone(), Some(&live)).as_ref() != Ok(&running);
         let right = match row.change {
-            FieldChange::Followed(_) => acts && follows,
-            FieldChange::Fixed(_) => acts && refused.contains(&path.as_str()),
+            FieldChange::Followed(_) => acts() && follows,
+            FieldChange::Fixed(_) => acts() && refused.contains(&path.as_str()),
             FieldChange::Elsewhere(_) => refused.is_empty() && !follows,
         };
         if !right {
             wrong.push(format!(
-                "{path}: acts on a new cluster: {acts}, on a running one: {follows}, refused: {refused:?}"
+                "{path}: acts on a new cluster: {}, on a running one: {follows}, refused: {refused:?}",
+                acts()
             ));
         }
     }

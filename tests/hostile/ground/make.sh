@@ -51,12 +51,16 @@ cat >usr/local/sbin/stub <<'STUB'
 case "${0##*/} $*" in
   # What waits for long waits to end something else.
   "sleep "[0-9][0-9]*) exec /usr/bin/sleep "$1" ;;
+  # Sleeping takes no time here, so a loop with a deadline would spin until then. Each look at the clock moves it on instead.
+  "date +%s") read -r now </out/clock; now=$((now + 25)); echo "$now" >/out/clock; echo "$now" ;;
+  "date "*) exec /usr/bin/date "$@" ;;
   "systemctl show "*--value*) echo inactive ;;
   "systemctl show "*) printf 'LoadState=loaded\nActiveState=active\nUnitFileState=enabled\n' ;;
 esac
 STUB
 chmod 0755 usr/local/sbin/canary usr/local/sbin/stub
-for each in systemctl systemd-run journalctl timedatectl hostnamectl hostname sysctl modprobe lsmod dmesg swapoff swapon mount \
+date +%s >out/clock
+for each in date systemctl systemd-run journalctl timedatectl hostnamectl hostname sysctl modprobe lsmod dmesg swapoff swapon mount \
   umount reboot shutdown poweroff halt init telinit pkill killall sync sleep ip ss iptables iptables-save iptables-restore \
   ip6tables ip6tables-save ip6tables-restore nft firewall-cmd ufw setenforce restorecon mkfs wipefs crictl ctr containerd \
   kubectl kubeadm kubelet etcd etcdctl etcdutl registry helm; do

@@ -5,11 +5,14 @@
 use std::collections::BTreeSet;
 use std::fs;
 use std::process::{Command, Stdio};
+use std::sync::LazyLock;
 
 use kk::host::part::file_changes::look_script;
 use kk::host::part::script::{RecordPaths, ResultMarker, apply_script};
 use kk::host::part::{Content, File, GuardedCommand, Part};
 use kk::host::{Script, Step};
+use regex::Regex;
+use secrecy::ExposeSecret;
 
 /// The shells that hosts have as their `sh`.
 pub const SHELLS: [&str; 2] = ["dash", "bash"];
@@ -93,15 +96,17 @@ pub fn run(shell: &str, setup: &str, scripts: &[Named]) -> Seen {
 /// Of commands both texts are run: the check first, whose answer does not count, and then what makes it hold. Nobody waits.
 pub fn scripts_of(steps: &[(String, Step)], known: &mut BTreeSet<String>) -> Vec<Named> {
     let places = RecordPaths::default();
-    let patience = regex::Regex::new("kk_patience=[0-9]+").unwrap();
+    static PATIENCE: LazyLock<Regex> = LazyLock::new(|| Regex::new("kk_patience=[0-9]+").unwrap());
     let mut scripts = Vec::new();
     for (host, step) in steps {
         for part in &step.parts {
+            if !is_new(known, &identity(&step.id, part)) {
+                continue;
+            }
             let part = match part {
-                Part::Command(command) if is_repeated(&step.id, command, known) => continue,
                 Part::Command(command) => Part::Command(GuardedCommand {
                     check: format!("(\n{}\n) || :\nfalse", command.check),
-                    apply: patience.replace_all(&command.apply, "kk_patience=0").into_owned(),
+                    apply: PATIENCE.replace_all(&command.apply, "kk_patience=0").into_owned(),
                     timeout: std::time::Duration::from_secs(5),
                     settle: std::time::Duration::ZERO,
                     ..command.clone()
@@ -111,7 +116,7 @@ pub fn scripts_of(steps: &[(String, Step)], known: &mut BTreeSet<String>) -> Vec
             let name = format!("{host}, {}, {}", step.id, part.describe());
             // What a timer runs there later.
             if let Part::File(File { content: Content::Plain(text), mode: 0o755, .. }) = &part
-                && known.insert(for_any_host(text))
+                && is_new(known, &for_any_host(text))
             {
                 scripts.push(Named { name: name.clone(), text: text.clone() });
             }
@@ -121,7 +126,7 @@ pub fn scripts_of(steps: &[(String, Step)], known: &mut BTreeSet<String>) -> Vec
                 look_script(&one, &[0], &places, &ResultMarker::random()),
             ] {
                 let text = without_marker(text);
-                if known.insert(for_any_host(&text)) {
+                if is_new(known, &for_any_host(&text)) {
                     scripts.push(Named { name: name.clone(), text });
                 }
             }
@@ -130,26 +135,42 @@ pub fn scripts_of(steps: &[(String, Step)], known: &mut BTreeSet<String>) -> Vec
     scripts
 }
 
-/// Most plans have the same commands, and to make their scripts takes longer than to run the few that differ.
-fn is_repeated(step: &str, command: &GuardedCommand, known: &mut BTreeSet<String>) -> bool {
-    let GuardedCommand { title, check, apply, input: None, change: None, waits: None, .. } = command else {
-        return false;
-    };
-    !known.insert([check, apply, title, step].join("\0"))
+/// Adds a text to those that are known. They are long and begin alike, so only their digests are kept and compared.
+fn is_new(known: &mut BTreeSet<String>, text: &str) -> bool {
+    known.insert(blake3::hash(text.as_bytes()).to_string())
+}
+
+/// Everything that the scripts of a part depend on. Most plans have the same parts, and making their scripts takes longer than running
+/// the few that differ.
+fn identity(step: &str, part: &Part) -> String {
+    match part {
+        Part::File(File { path, content, mode, owner }) => {
+            format!("{step}\0{path}\0{mode}\0{owner}\0{}", text_of(content))
+        }
+        Part::Command(GuardedCommand { title, check, apply, input, change, waits, timeout: _, settle: _ }) => {
+            format!("{step}\0{title}\0{check}\0{apply}\0{:?}\0{change:?}\0{waits:?}", input.as_ref().map(text_of))
+        }
+        other => format!("{step}\0{other:?}"),
+    }
+}
+
+pub fn text_of(content: &Content) -> &str {
+    match content {
+        Content::Plain(text) => text,
+        Content::Secret(text) => text.expose_secret(),
+    }
 }
 
 /// Scripts that only ask.
 pub fn asking(name: &str, script: &str, known: &mut BTreeSet<String>) -> Option<Named> {
     let text = Script::calling(script, std::time::Duration::from_secs(1)).expose().to_owned();
-    known.insert(for_any_host(&text)).then(|| Named { name: name.to_owned(), text })
+    is_new(known, &for_any_host(&text)).then(|| Named { name: name.to_owned(), text })
 }
 
 /// The same for all hosts of the sample: what differs in their names and addresses alone is run once.
 fn for_any_host(text: &str) -> String {
-    let named = |text: String, number: u8| {
-        text.replace(&format!("node{number}"), "node").replace(&format!("192.0.2.1{number}"), "192.0.2.1")
-    };
-    (1..=4).fold(text.to_owned(), named)
+    static HOST: LazyLock<Regex> = LazyLock::new(|| Regex::new(r"(node|192\.0\.2\.1)[1-4]").unwrap());
+    HOST.replace_all(text, "$1").into_owned()
 }
 
 /// The random word of a script is always another one.
