@@ -954,7 +954,7 @@ commands:
   version:
     help: 显示 kk 的版本
     arguments:
-      kubernetes: 显示 kk 测试过的 Kubernetes 版本
+      kubernetes: 显示 kk 内置了默认组件版本的 Kubernetes 版本
       output: 输出一句话、版本号、JSON 或 YAML
 
 # Parts of a job, and stages of a plan by their names. Most stages belong to several commands, so the text names the thing, and the

@@ -10,7 +10,7 @@ use crate::{bundle, ui, yaml};
 /// Show the version of kk
 #[derive(clap::Args, Debug)]
 pub struct Args {
-    /// Show the Kubernetes releases that kk is tested with
+    /// Show the Kubernetes releases that kk has default component versions for
     #[arg(long = "show-supported-k8s")]
     kubernetes: bool,
     /// Output format: a sentence, the bare version, JSON or YAML
