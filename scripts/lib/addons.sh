@@ -136,7 +136,7 @@ shared_image() {
     image "$reference" "$(runs "[\"$path\"]" "$more")" "$(built layer-base bookworm)" "$(built "layer-$program" "$version")"
 }
 
-# What `addons: [monitoring, logging]` brings.
+# What `addons: [monitoring]` brings.
 build_monitoring() {
     local file victoria=docker.io/victoriametrics pages=usr/share/prometheus
     build_once node-exporter "$node_exporter_version" build_node_exporter
@@ -146,7 +146,6 @@ build_monitoring() {
     build_once vmalert "$victoria_metrics_version" build_vmalert
     build_once kube-state-metrics "$kube_state_metrics_version" build_kube_state_metrics
     build_once local-path "$local_path_version" build_local_path
-    build_once victoria-logs "$victoria_logs_version" build_victoria_logs
 
     files_layer prometheus "$prometheus_version" "$(built prometheus "$prometheus_version")/prometheus:usr/lib/prometheus/prometheus" \
         "$scripts/images/prometheus.sh:usr/bin/prometheus" "$scripts/images/prometheus.html:$pages/web/no-ui/index.html"
@@ -160,8 +159,6 @@ build_monitoring() {
     shared_image "$victoria/vmalert:$victoria_metrics_version" vmalert vmalert /vmalert-prod
     addon_image "registry.k8s.io/kube-state-metrics/kube-state-metrics:$kube_state_metrics_version" \
         kube-state-metrics kube-state-metrics /kube-state-metrics
-    addon_image "$victoria/victoria-logs:$victoria_logs_version" victoria-logs victoria-logs /victoria-logs-prod
-    addon_image "$victoria/vlagent:$victoria_logs_version" victoria-logs vlagent /vlagent-prod
     addon_image "docker.io/rancher/local-path-provisioner:$local_path_version" local-path local-path-provisioner /usr/bin/local-path-provisioner
 
     file=github.com/prometheus/node_exporter/releases/download/$node_exporter_version
@@ -169,6 +166,14 @@ build_monitoring() {
     publish "$file" tgz_under "node_exporter-${node_exporter_version#v}.linux-amd64" \
         "$(built node-exporter "$node_exporter_version")" node_exporter
     publish "$(dirname "$file")/sha256sums.txt" checksum_line "$file"
+}
+
+# What `addons: [logging]` adds.
+build_logging() {
+    local victoria=docker.io/victoriametrics
+    build_once victoria-logs "$victoria_logs_version" build_victoria_logs
+    addon_image "$victoria/victoria-logs:$victoria_logs_version" victoria-logs victoria-logs /victoria-logs-prod
+    addon_image "$victoria/vlagent:$victoria_logs_version" victoria-logs vlagent /vlagent-prod
 }
 
 # What raises a virtual address before the API servers.

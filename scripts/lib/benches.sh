@@ -309,6 +309,7 @@ bench_sites() {
         timed kk-sites "$kk" sites --sites "$records"
         timed kk-find "$kk" sites find 'flawed@<2' --sites "$records"
         timed kk-page "$kk" sites --sites "$records" -o "$(work_dir)/sites.html"
+        # shellcheck disable=SC2016
         timed jq-find bash -c 'jq -c ".components[] | select(.name == \"flawed\")" "$1"/releases/*/sbom.cdx.json' bash "$records"
     done
     at_most "kk sites, 1,000 sites with three releases each" "$(median kk-sites 1)" s 2

@@ -57,6 +57,7 @@ capture_report() {
     )
     if [[ $strays ]]; then
         echo "to or from outside the lab: $(wc -l <<<"$strays")"
+        # shellcheck disable=SC2001
         sed 's/^/  /' <<<"$strays"
         return 1
     fi

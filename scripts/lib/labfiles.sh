@@ -74,6 +74,7 @@ ssh_host() {
         password_of "$host" >/dev/null
         printf '#!/bin/sh\ncat "%s"\n' "$state/passwords/$host" >"$state/askpass"
         chmod 700 "$state/askpass"
+        # shellcheck disable=SC2029
         SSH_ASKPASS=$state/askpass SSH_ASKPASS_REQUIRE=force ssh "${options[@]}" "$user@$(address "$host")" "$@"
     else
         ssh "${options[@]}" -i "$state/id_ed25519" -o IdentitiesOnly=yes "$user@$(address "$host")" "$@"

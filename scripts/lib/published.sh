@@ -15,6 +15,7 @@ apt_of() {
         rm -rf "$folder"
         mkdir -p "$folder"/{lists,archives}/partial
         # From where this machine has its own packages.
+        # shellcheck disable=SC2016
         printf 'deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] %s %s main\n' \
             "$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' | head -n 1)" "$suite" >"$folder/sources.list"
         : >"$folder/status.new"
@@ -70,6 +71,7 @@ conda_programs() {
 
 fetch_rattler() {
     need_packages python3-venv
+    # shellcheck disable=SC2015
     /usr/bin/python3 -m venv "$2" >"$(log_file rattler)" 2>&1 &&
         "$2/bin/python" -m pip install --quiet "py-rattler==$1" >>"$(log_file rattler)" 2>&1 ||
         die "py-rattler cannot be installed: see $(log_file rattler)"

@@ -15,7 +15,7 @@ debian_root() {
         --dpkgopt='path-exclude=/usr/share/locale/*' \
         bookworm "$dir" >>"$(log_file mmdebstrap)" 2>&1 || die "mmdebstrap failed: see $(log_file mmdebstrap)"
     rm -rf "$dir"/var/lib/apt/lists/* "$dir"/var/cache/apt/* "$dir"/var/cache/debconf/* "$dir"/var/log/* \
-        "$dir"/etc/resolv.conf "$dir"/etc/hostname "$dir"/dev/*
+        "$dir"/etc/resolv.conf "$dir"/etc/hostname "${dir:?}"/dev/*
 }
 
 # pack_tar DIR: DIR as a tar on stdout that has the same bytes whenever it has the same files.
@@ -41,5 +41,5 @@ add_packages() {
             --download-only --no-install-recommends -y install "$@" &&
             chroot "$root" sh -c 'DEBIAN_FRONTEND=noninteractive dpkg --force-unsafe-io --install /var/cache/apt/added/*.deb'
     } >>"$(log_file packages)" 2>&1 || die "$* cannot be installed: see $(log_file packages)"
-    rm -rf "$archives" "$root"/var/log/* "$root"/var/lib/dpkg/*-old "$root"/dev/*
+    rm -rf "$archives" "$root"/var/log/* "$root"/var/lib/dpkg/*-old "${root:?}"/dev/*
 }

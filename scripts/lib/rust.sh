@@ -3,6 +3,7 @@
 
 RUST_CHANNEL=1.95.0
 TARGET=$(uname -m)-unknown-linux-musl
+PROFILE=${KK_PROFILE:-quick}
 
 # A toolchain that is new enough, and the musl target.
 ensure_rust() {
@@ -33,15 +34,26 @@ ensure_rust() {
     rustup -q target add "$TARGET" >>"$(log_file rustup)" 2>&1
 }
 
-# Builds the static binary and prints its path: in the profile `quick`, which is ready soonest. KK_PROFILE=release is as users get it.
+# cargo_kk COMMAND ARGUMENTS…: Cargo with the target, profile and features that all scripts share, so that each crate is compiled once.
+# The profile `quick` is ready soonest; KK_PROFILE=release is what users get.
+cargo_kk() {
+    local options=()
+    [[ $PROFILE != quick ]] || options=(--no-default-features)
+    # Many small units pay off only when most of them are reused.
+    [[ ${CARGO_INCREMENTAL:-} != 0 ]] || options+=(--config 'profile.quick.package.kk.codegen-units=16')
+    cargo "$1" --locked --target "$TARGET" --profile "$PROFILE" "${options[@]}" "${@:2}"
+}
+
+# Builds the static binary and prints its path.
 build_kk() {
-    local checkout=$1 started=$SECONDS profile=${KK_PROFILE:-quick} features=()
-    [[ $profile != quick ]] || features=(--no-default-features)
+    local checkout=$1 started=$SECONDS targets=(--bin kk)
+    # There are no examples. Asking for them enables the features of dev-dependencies, which makes this the binary that the tests build.
+    [[ $PROFILE != quick ]] || targets+=(--examples)
     say "building kk (log: $(log_file kk))"
-    if ! (cd "$checkout" && cargo build --profile "$profile" "${features[@]}" --locked --target "$TARGET" --bin kk) >"$(log_file kk)" 2>&1; then
+    if ! (cd "$checkout" && cargo_kk build "${targets[@]}") >"$(log_file kk)" 2>&1; then
         tail -n 30 "$(log_file kk)" >&2
         die "kk does not build"
     fi
     say "built kk in $((SECONDS - started)) s"
-    printf '%s\n' "${CARGO_TARGET_DIR:-$checkout/target}/$TARGET/$profile/kk"
+    printf '%s\n' "${CARGO_TARGET_DIR:-$checkout/target}/$TARGET/$PROFILE/kk"
 }

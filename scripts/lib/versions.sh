@@ -6,6 +6,8 @@
 published_kubernetes=(v1.31.4 v1.32.2 v1.32.3 v1.33.2 v1.33.4 v1.34.0 v1.34.3)
 # What the quickstart and the tests install.
 kubernetes_release=v1.34.3
+# What tests upgrade from.
+previous_minor_release=v1.33.4
 
 # Of the published programs of Debian, and of the suites that have them (debian_programs in scripts/lib/components.sh). Debian's
 # next release changes until it is out: its programs may then say a later patch of themselves.

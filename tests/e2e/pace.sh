@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # How long a cluster of five hosts takes with monitoring and logs, and its upgrade by a minor. `scripts/bench cluster` reads the last line.
-# shellcheck source=tests/e2e/lib.sh
-source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
+# shellcheck source=tests/e2e/lib/base.sh
+source "$(dirname "${BASH_SOURCE[0]}")/lib/base.sh"
 
 # timeline NAME: what the run waited for.
 timeline() { "$KK" history -f "$cluster_file" --timeline | tee "$work/log/$1.timeline"; }
@@ -11,7 +11,7 @@ worked() { awk -v ticks="$(getconf CLK_TCK)" '/^cpu / { printf "%d\n", ($2 + $3 
 share() { say "$1: $(($(worked) - $2)) s of work for $(nproc) processors"; }
 
 prepare
-next=$bundle kubernetes=v1.33.4
+next=$bundle kubernetes=$previous_minor_release
 bundle=$work/kubekey-artifact-$kubernetes.tar.gz
 bundle_of "$kubernetes" "$bundle"
 create_arguments

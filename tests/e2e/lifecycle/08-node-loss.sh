@@ -1,0 +1,24 @@
+#!/usr/bin/env bash
+# The first control plane node is lost permanently. The cluster keeps working, and kk removes the node without reaching it.
+# shellcheck source=tests/e2e/lib/lifecycle.sh
+source "$(dirname "${BASH_SOURCE[0]}")/../lib/lifecycle.sh"
+
+lost=node1
+if [[ $(docker inspect --format '{{.State.Running}}' "$lab_name-$lost") == true ]]; then lab kill "$lost"; fi
+eventually 60 "the API answers without $lost" kubectl get --raw /readyz
+eventually 60 "the application accepts a row" add_row "without-$lost"
+rows >"$kept/rows"
+refused status-lost 12 status "${reach[@]}"
+says "$work/log/status-lost.log" "$lost"
+
+kk delete-node delete node "$lost" --gone "${reach[@]}" --yes
+mv "$(without "$lost")" "$cluster_file"
+chmod 600 "$cluster_file"
+hosts_that_stand
+# As docs/guide/monitoring.md says: a Prometheus whose volume was on that node starts elsewhere with an empty one.
+claims=$(kubectl -n monitoring get persistentvolumeclaims -o json |
+    jq -r --arg node "$lost" '.items[].metadata | select(.annotations["volume.kubernetes.io/selected-node"] == $node) | .name')
+for claim in $claims; do kubectl -n monitoring delete --wait=false "persistentvolumeclaim/$claim" "pod/${claim#data-}"; done
+healthy
+not_on node4 grep "server $lost" /etc/kubekey/haproxy/haproxy.cfg || fail "the load balancer still has $lost"
+ok "$lost is no longer a node, an etcd member or a backend"
