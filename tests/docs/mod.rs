@@ -3,6 +3,7 @@
 //! - [`reference`]: the pages of `docs/reference/` are made from the code; `KK_WRITE_DOCS=1 cargo test --test all docs::`
 //!   writes them anew.
 //! - [`commands`]: every command that a page shows is one that exists, and is run somewhere.
+//! - [`support`]: the support page claims what [`results`] of end-to-end cases show, and no more.
 //! - [`samples`]: every file that a page shows loads.
 //! - [`chinese`]: samples of output on Chinese pages are what `kk` prints in Chinese.
 //! - [`layers`]: modules import as the architecture says.
@@ -13,7 +14,9 @@ mod chinese;
 mod commands;
 mod layers;
 mod links;
-mod pages;
+pub mod pages;
 mod reference;
+mod results;
 mod samples;
+mod support;
 mod writers;
