@@ -94,7 +94,7 @@ impl OpenedInstallation {
             true => default_bundle::find(&cluster, events)?,
             false => options.bundle.clone(),
         };
-        let (bundle, approval) = open_bundle::demanded_bundle(&bundle_paths, demand, events).await?;
+        let (bundle, approval) = open_bundle::demanded_bundle(&cluster, &bundle_paths, demand, events).await?;
         if matches!(extent, InstallExtent::Registry | InstallExtent::Cluster)
             && harbor::lacks_java(&cluster, bundle.inventory())
         {
@@ -119,7 +119,7 @@ impl OpenedInstallation {
         options: &InstallationOptions,
         events: &Events,
     ) -> Result<Self, JobError> {
-        let (bundle, approval) = open_bundle::demanded_bundle(&options.bundle, demand, events).await?;
+        let (bundle, approval) = open_bundle::demanded_bundle(&cluster, &options.bundle, demand, events).await?;
         Ok(Self { extent: InstallExtent::Application, cluster, bundle_paths: options.bundle.clone(), bundle, approval })
     }
 
@@ -134,8 +134,7 @@ impl OpenedInstallation {
         let Self { extent, cluster, bundle_paths, bundle, approval } = self;
         let site = Site::open(&cluster)?;
         let lock = site.lock(command)?;
-        let (bundle, lacking) =
-            delta_content::at_site(bundle, delta_content::store(&site.bundle_store())?, events).await?;
+        let (bundle, lacking) = delta_content::at_site(bundle, None, events).await?;
         let connected = match cluster.is_of_kubeconfig() {
             true => this_machine(&cluster, site, lock, &options.change, events),
             false => claimed(extent, &cluster, (site, lock), whose, options, events).await?,

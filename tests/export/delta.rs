@@ -45,3 +45,38 @@ async fn one_image_of_two_changed() {
     success(world.export(&["--base", "old.tar.gz", "-o", "again.tar.gz"]));
     assert!(world.read("again.tar.gz") == world.read("delta.tar.gz"));
 }
+
+const APPLICATION: &str = "apiVersion: kubekey.kubesphere.io/v1alpha2
+kind: Application
+metadata: {name: shop}
+spec:
+  version: 1.0.0
+  helm: v3.22.0
+  kubectl: v1.34.3
+  services:
+    web:
+      image: registry.test/team/app:v1
+      files: {/etc/shop.conf: shop.conf}
+";
+
+/// Commands read the charts and files of a bundle before they connect to hosts.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_file_that_a_delta_leaves_out_is_read_from_the_store() {
+    let world = World::new().await;
+    let kubectl = "/dl.k8s.io/release/v1.34.3/bin/linux/amd64/kubectl";
+    world.files.put(kubectl, "kubectl");
+    world.files.put(&format!("{kubectl}.sha256"), kk::digest::Digest::of(b"kubectl").hex().to_string());
+    // A delta always carries small files.
+    world.write("shop.conf", &"key = value\n".repeat(1000));
+    world.write("old.yaml", APPLICATION);
+    world.write("new.yaml", &APPLICATION.replace("1.0.0", "1.1.0"));
+    success(world.run(&["artifact", "export", "-m", "old.yaml", "-o", "old.tar"]));
+    success(world.run(&["artifact", "export", "-m", "new.yaml", "-o", "delta.tar", "--base", "old.tar"]));
+    success(world.run(&["create", "config", "-f", "cluster.yaml"]));
+
+    let config = ["app", "config", "-a", "delta.tar", "-f", "cluster.yaml", "--yes"];
+    let (code, stderr) = failure(world.run(&config));
+    assert!(code == 4 && stderr.contains("shop.conf"), "{stderr}");
+    success(world.run(&["artifact", "import", "-a", "old.tar", "-f", "cluster.yaml"]));
+    success(world.run(&config));
+}

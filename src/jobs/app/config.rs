@@ -46,7 +46,7 @@ pub async fn run(options: &AppConfigOptions, events: &Events) -> Result<AppConfi
     if options.bundle.is_empty() {
         return Err(JobError::new(Kind::Usage, "name the bundle with the application: -a FILE"));
     }
-    let (bundle, _) = open_bundle::demanded_bundle(&options.bundle, demand, events).await?;
+    let (bundle, _) = open_bundle::demanded_bundle(&cluster, &options.bundle, demand, events).await?;
     let bundled = Bundled::of(&bundle)?;
     let name = options.name.clone().unwrap_or_else(|| bundled.name.clone());
     refuse_name(&name)?;

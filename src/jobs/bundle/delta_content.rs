@@ -20,6 +20,11 @@ pub fn store(root: &std::path::Path) -> Result<Option<Store>, JobError> {
     }
 }
 
+/// Puts a store behind the bundle, without checking what it has.
+pub fn backed(bundle: &Bundle<Verified>, store: Option<Store>) -> Arc<Bundle<Verified>> {
+    Arc::new(bundle.clone().backed_by(store.map(|store| Arc::new(store) as Arc<dyn ContentHolder>)))
+}
+
 /// The bundle with a store behind it, and what neither it nor another bundle that was named holds.
 pub async fn at_site(
     bundle: Arc<Bundle<Verified>>,
@@ -29,8 +34,7 @@ pub async fn at_site(
     if bundle.inventory().base.is_none() {
         return Ok((bundle, Vec::new()));
     }
-    let holder = store.map(|store| Arc::new(store) as Arc<dyn ContentHolder>);
-    let backed = Arc::new(bundle.as_ref().clone().backed_by(holder));
+    let backed = backed(&bundle, store);
     let (looked_into, events) = (backed.clone(), events.clone());
     let looking = tokio::task::spawn_blocking(move || {
         let title = "Find the content that the delta leaves out".to_owned();

@@ -172,14 +172,21 @@ pub async fn bundle_for(
 }
 
 /// Opens a bundle and checks every byte of it, if it is signed as demanded and not older than what the site has: that
-/// comes first. What a delta bundle leaves out may lie elsewhere; see [`delta_content::at_site`]. [`AcceptedBundle::record`] keeps what
-/// was accepted, once the bundle is put to use.
+/// comes first. [`AcceptedBundle::record`] keeps what was accepted, once the bundle is put to use.
+///
+/// What a delta leaves out is read from the site's store, and checked while it is read. [`delta_content::at_site`] finds what is missing.
 pub async fn demanded_bundle(
+    cluster: &Cluster,
     paths: &[PathBuf],
     demand: Demand,
     events: &Events,
 ) -> Result<(Arc<Bundle<Verified>>, AcceptedBundle), JobError> {
-    opened_bundle(paths, demand, Proof::Before, events).await
+    let (bundle, approval) = opened_bundle(paths, demand, Proof::Before, events).await?;
+    if bundle.inventory().base.is_none() {
+        return Ok((bundle, approval));
+    }
+    let store = delta_content::store(&Site::bundle_store_of(cluster)?)?;
+    Ok((delta_content::backed(&bundle, store), approval))
 }
 
 async fn opened_bundle(
