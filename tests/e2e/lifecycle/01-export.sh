@@ -16,7 +16,9 @@ first_size=$(stat -c %s "$bundle") delta_size=$(stat -c %s "$delta")
 ((delta_size * 3 < first_size * 2)) || fail "the delta has $delta_size bytes, and the first bundle $first_size"
 ok "the bundle has $((first_size >> 20)) MiB, and the delta to $next $((delta_size >> 20)) MiB"
 
-pack old "$old" 1
-pack new "$new" 2 '' --base "$work/old.tar.gz"
+# With two replicas, its PodDisruptionBudget would block the drain of the only worker: see docs/guide/upgrade.md.
+one_replica='s/copies: 2/copies: 1/'
+pack old "$old" 1 "$one_replica"
+pack new "$new" 2 "$one_replica" --base "$work/old.tar.gz"
 kk verify artifact verify -a "$bundle"
 kk verify-delta artifact verify -a "$delta"
