@@ -18,4 +18,4 @@ ls "$site"/etcd-backups/*.db >/dev/null || fail "no etcd snapshot was fetched"
 application_is_intact after-upgrade
 
 kk receipt receipt -f "$cluster_file"
-says "$work/log/receipt.log" '^installed ' "$(run_kk artifact inspect -a "$delta" | awk '/^digest / { print $2 }')"
+says "$work/log/receipt.log" '^upgraded ' "$(run_kk artifact inspect -a "$delta" | awk '/^digest / { print $2 }')"
