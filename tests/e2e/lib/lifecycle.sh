@@ -22,6 +22,6 @@ application_is_intact() {
     eventually 240 "the application is healthy" version_is "$old"
     eventually 120 "its database answers" rows
     same "the application's data" "$(<"$kept/rows")" "$(rows)"
-    eventually 60 "it accepts a row" add_row "$1"
+    eventually 60 "it accepts a row" add_unique_row "$1"
     rows >"$kept/rows"
 }

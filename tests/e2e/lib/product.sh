@@ -37,6 +37,8 @@ add_row() {
     curl --silent --show-error --fail --max-time 5 --user "admin:$(<"$work/reader.password")" --output /dev/null \
         --data "{\"title\": \"$1\"}" "http://$(address node4):30080/v1/categories"
 }
+# For retries: the product refuses a title that it has, and a request that timed out may have been committed.
+add_unique_row() { add_row "$1-$(date +%s%N)"; }
 add_first_rows() {
     local n
     kubectl --namespace reader get secrets -l kk.dev/settings=reader -o jsonpath='{.items[0].data.adminPassword}' | base64 -d >"$work/reader.password"
@@ -61,7 +63,7 @@ migrate_under_client() {
     client=$!
     trap 'kill "$client" 2>/dev/null || true' EXIT
     seconds_of deploy application-upgrade new
-    eventually 30 "the new version accepts rows" add_row after-migration
+    eventually 30 "the new version accepts rows" add_unique_row after-migration
     kill "$client"
     { wait "$client" || true; } 2>/dev/null
     trap - EXIT

@@ -6,7 +6,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/../lib/lifecycle.sh"
 lost=node1
 if [[ $(docker inspect --format '{{.State.Running}}' "$lab_name-$lost") == true ]]; then lab kill "$lost"; fi
 eventually 60 "the API answers without $lost" kubectl get --raw /readyz
-eventually 60 "the application accepts a row" add_row "without-$lost"
+eventually 60 "the application accepts a row" add_unique_row "without-$lost"
 rows >"$kept/rows"
 refused status-lost 12 status "${reach[@]}"
 says "$work/log/status-lost.log" "$lost"
@@ -19,6 +19,8 @@ hosts_that_stand
 claims=$(kubectl -n monitoring get persistentvolumeclaims -o json |
     jq -r --arg node "$lost" '.items[].metadata | select(.annotations["volume.kubernetes.io/selected-node"] == $node) | .name')
 for claim in $claims; do kubectl -n monitoring delete --wait=false "persistentvolumeclaim/$claim" "pod/${claim#data-}"; done
+# Monitoring scrapes the hosts of the cluster file as it was last applied.
+kk apply-without-node apply "${reach[@]}" -a "$delta" --yes
 healthy
 not_on node4 grep "server $lost" /etc/kubekey/haproxy/haproxy.cfg || fail "the load balancer still has $lost"
 ok "$lost is no longer a node, an etcd member or a backend"
