@@ -50,7 +50,7 @@ write_rows() {
     local n=0
     while :; do
         n=$((n + 1))
-        if add_row "during-$n" 2>/dev/null; then echo "accepted during-$n"; else echo "refused during-$n"; fi
+        if add_row "$$-$n" 2>/dev/null; then echo "accepted $$-$n"; else echo "refused $$-$n"; fi
         sleep 1
     done >"$work/client.log"
 }
