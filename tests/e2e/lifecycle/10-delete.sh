@@ -5,10 +5,15 @@ source "$(dirname "${BASH_SOURCE[0]}")/../lib/lifecycle.sh"
 
 delete=(delete cluster "${reach[@]}")
 first=${control_planes[0]} last=${control_planes[-1]}
+snapshots() { on "$last" find /var/backups/kube_etcd -name '*.db' | sort; }
 
 kk delete-dry "${delete[@]}" --dry-run
 says "$work/log/delete-dry.log" 'Plan for cluster quickstart' '/etc/kubernetes' '/usr/local/bin/etcd'
 nodes_are_ready || fail "a dry run has changed the cluster"
+
+on "$last" systemctl start etcd-backup.service
+kept_snapshots=$(snapshots)
+[[ $kept_snapshots ]] || fail "$last has no etcd snapshot"
 
 # One host has containers that nothing manages any more, and another a failed snapshot.
 on "$last" systemctl stop kubelet.service containerd.service
@@ -25,7 +30,7 @@ says "$work/log/create-over-delete.log" 'a kk delete cluster was interrupted the
 kk delete "${delete[@]}" --yes
 [[ ! -e $kubeconfig ]] || fail "the kubeconfig of the deleted cluster is still there"
 ask_registry "registry.k8s.io/kube-apiserver/manifests/$next" --output /dev/null || fail "delete cluster has removed the registry or its images"
-on "$last" find /var/backups/kube_etcd -name '*.db' | grep . >/dev/null || fail "delete cluster has removed the etcd snapshots"
+[[ $(snapshots) == *"$kept_snapshots"* ]] || fail "delete cluster has removed etcd snapshots"
 ok "the cluster is deleted; the registry and the etcd snapshots are kept"
 
 kk delete-registry delete registry "${reach[@]}" --yes
