@@ -35,7 +35,7 @@ cp "$cluster_file" "$made"
 sed -i 's/^  kubernetes:$/&\n    autoRenewCerts: true/' "$cluster_file"
 apply=(apply -f "$cluster_file" -a "$bundle" --known-hosts "$state/known_hosts" --yes)
 kk timer-set "${apply[@]}"
-hours=$(for one in "${control_planes[@]}"; do on "$one" systemctl show -p NextElapseUSecRealtime --value $renewal.timer | grep -oE '[0-9]+:15:00'; done | sort -u | wc -l)
+hours=$(for one in "${control_planes[@]}"; do on "$one" systemctl show -p NextElapseUSecRealtime --value "$renewal.timer" | grep -oE '[0-9]+:15:00'; done | sort -u | wc -l)
 [[ $hours -eq 3 ]] || fail "the control planes' timers do not go off at three hours"
 ok "each control plane has a timer, at an hour of its own"
 
@@ -45,12 +45,12 @@ hurry_renewal "$host"
 eventually 300 "the timer has renewed the certificates of $host, and the API server shows the new one" is_renewed "$host"
 eventually 60 "the run has ended" renewal_is "$host" inactive
 eventually 30 "the API answers" api_answers
-on "$host" journalctl --no-pager -o cat -u $renewal.service >"$work/log/timer-journal.log"
+on "$host" journalctl --no-pager -o cat -u "$renewal.service" >"$work/log/timer-journal.log"
 says "$work/log/timer-journal.log" 'less than 30 days left: .*apiserver' 'less than 30 days left: .*scheduler\.conf'
 
 shorten
 eventually 30 "it renews again" renewal_is "$host" activating
-on "$host" systemctl kill --signal KILL $renewal.service
+on "$host" systemctl kill --signal KILL "$renewal.service"
 ok "that run is killed"
 eventually 300 "the next one ends what it had begun" is_renewed "$host"
 eventually 60 "it has ended" renewal_is "$host" inactive
@@ -59,5 +59,5 @@ healthy
 
 cp "$made" "$cluster_file"
 kk timer-gone "${apply[@]}"
-not_on "$host" systemctl cat $renewal.timer >/dev/null 2>&1 || fail "the timer is still there"
+not_on "$host" systemctl cat "$renewal.timer" >/dev/null 2>&1 || fail "the timer is still there"
 ok "without the setting there is no timer"
