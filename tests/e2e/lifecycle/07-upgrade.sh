@@ -17,5 +17,6 @@ for name in kube-apiserver kube-controller-manager kube-scheduler kube-proxy; do
 ls "$site"/etcd-backups/*.db >/dev/null || fail "no etcd snapshot was fetched"
 application_is_intact after-upgrade
 
+# A receipt names the complete bundle, as the import does, and not the delta.
 kk receipt receipt -f "$cluster_file"
-says "$work/log/receipt.log" '^upgraded ' "$(run_kk artifact inspect -a "$delta" | awk '/^digest / { print $2 }')"
+says "$work/log/receipt.log" '^upgraded ' "$(grep '^digest ' "$work/log/import-delta.log" | cut -d' ' -f2)"
