@@ -6,16 +6,17 @@
 //! |---|---|
 //! | 5 | [`cli`]: one file for each first word of a command; flags in, one job called |
 //! | 4 | [`jobs`]: what a command does, under the same words, and what commands share; [`ui`]: the only place that prints |
-//! | 3 | [`plan`]: cluster + inventory + facts → Plan (pure); [`run`]: executes a Plan |
+//! | 3 | [`plan`]: cluster + inventory + facts → Plan (pure); [`run`]: executes a Plan; [`kube`]: acts on an application |
 //! | 2 | [`install`]: what each part of a cluster needs on a host; builds steps, runs nothing |
-//! | 1 | [`host`], [`bundle`], [`image`], [`fetch`], [`apiserver`], [`peer`]: one kind of effect each; [`chart`], [`sbom`]: what is inside what is carried; [`sites`]: who has which release |
-//! | 0 | [`manifest`], [`application`], [`cluster`], [`catalog`]: the files users write, and data; [`oci`]: names of images; [`version`]: versions of programs; [`trust`]: keys, signatures, receipts; [`yaml`], [`digest`], [`event`], [`debug_log`], [`language`], [`quantity`], [`printable`], [`redact`], [`handshake`], [`pace`], [`connections`]; [`disk`]: the files on this machine |
+//! | 1 | [`host`], [`bundle`], [`image`], [`fetch`], [`apiserver`], [`peer`], [`backup`]: one kind of effect each; [`chart`], [`sbom`]: what is inside what is carried; [`sites`]: who has which release |
+//! | 0 | [`manifest`], [`application`], [`cluster`], [`catalog`]: the files users write, and data; [`ledger`]: the state machine of applications; [`oci`]: names of images; [`version`]: versions of programs; [`trust`]: keys, signatures, receipts; [`yaml`], [`digest`], [`event`], [`debug_log`], [`language`], [`quantity`], [`printable`], [`redact`], [`handshake`], [`pace`], [`connections`]; [`disk`]: the files on this machine |
 //!
 //! Three rules hold everywhere: the bundle is the contract (inside the gap nothing else names a version); plan,
 //! then run (a Plan leaves no choice to the executor); steps hold or are made to hold (a second run changes nothing).
 
 pub mod apiserver;
 pub mod application;
+pub mod backup;
 pub mod bundle;
 pub mod catalog;
 pub mod chart;
@@ -32,7 +33,9 @@ pub mod http_server;
 pub mod image;
 pub mod install;
 pub mod jobs;
+pub mod kube;
 pub mod language;
+pub mod ledger;
 pub mod manifest;
 pub mod oci;
 pub mod pace;

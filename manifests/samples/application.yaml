@@ -23,7 +23,7 @@ spec:
     - {name: adminPassword, secret: true}
     - {name: databasePassword, secret: true}
 
-  # What keeps data. It is never rolled back with the services.
+  # What keeps data. A rollback keeps its image once a newer one has run on the data.
   stores:
     db:
       image: docker.io/library/postgres:15

@@ -230,7 +230,7 @@
 "Public keys, as lines such as ssh-ed25519 AAAA… release key. One of them, or a key that they endorsed, must have signed the bundle. Without this list, bundles need no signature.": 公钥，每行如 ssh-ed25519 AAAA… release key。制品包必须由其中一个密钥，或由它们认可的密钥签名。不填写时，制品包不需要签名。
 "Public keys that are always refused, even if a trusted key endorsed them.": 一律拒绝的公钥，即使受信任的密钥认可过它。
 "Approval of changes to applications by a second person. (kk)": 由第二个人审批对应用的变更。(kk)
-"Public keys, as lines such as ssh-ed25519 AAAA… head of operations. kk app deploy and kk app remove then run only a saved plan that one of these keys has signed. Going back needs no approval.": 公钥，每行如 ssh-ed25519 AAAA… head of operations。填写后，kk app deploy 和 kk app remove 只执行由其中一个密钥签过名的已保存计划。回滚到旧版本不需要审批。
+"Public keys, as lines such as ssh-ed25519 AAAA… head of operations. kk app deploy, restore and remove then run only a saved plan that one of these keys has signed. Going back needs no approval.": 公钥，每行如 ssh-ed25519 AAAA… head of operations。填写后，kk app deploy、restore 和 remove 只执行由其中一个密钥签过名的已保存计划。回滚到旧版本不需要审批。
 
 # Manifest
 "A whole manifest file, as written.": 完整的清单文件，与写入时一致。
@@ -310,7 +310,34 @@
 "Highest number.": 最大值。
 "The answer is kept in a Secret. It comes from a file of the site; without one, kk generates a password.": 答案保存在 Secret 中，从现场的文件读取；没有文件时，由 kk 生成密码。
 "The answer is the content of a file of the site, such as a licence.": 答案是现场某个文件的内容，例如许可证。
-"What keeps data, such as a database. Stores are never rolled back.": 保存数据的部分，例如数据库。它们不会被回滚。
+"What keeps data, such as a database. A rollback never puts an older image on a volume that a newer one has run on.": 保存数据的部分，例如数据库。更新的镜像在卷上运行过之后，回滚不会再换回旧镜像。
+"Access key that may list, read, write and delete objects.": 有权列出、读取、写入和删除对象的 Access Key。
+"An image with sh and tar that reads and writes the volumes of services for backups. Default: the image of a store.": 带有 sh 和 tar 的镜像，备份时用它读写服务的卷。默认使用数据存储的镜像。
+"Backups of applications outside their nodes. (kk)": 保存在应用节点之外的备份。（kk）
+"CPU and memory of the Job's pod. A namespace with a quota needs them.": Job 的 Pod 使用的 CPU 和内存。命名空间有配额时必须填写。
+"Command in its pod. The variables KK_OLD and KK_NEW have the values. It may run twice.": 在它的 Pod 中运行的命令。新旧值在环境变量 KK_OLD 和 KK_NEW 中。可能执行两次。
+"How a store gets a new value of this secret. Without it, kk refuses to change a password that a store uses.": 数据存储如何改用这个密码的新值。不填写时，kk 拒绝修改数据存储所用的密码。
+"How many backups of each application are kept. Older ones are deleted after a new one has succeeded.": 每个应用保留的备份份数。新备份成功后才删除旧备份。
+"How stores are backed up and restored, in addition to migrate.backup.": migrate.backup 之外的数据存储如何备份和恢复。
+"Its container. Default: the first.": 容器名称。默认为第一个容器。
+"Makes the chart a store: it is installed before the migration, keeps running while services are stopped, and can be named in a backup.": 把 chart 作为数据存储：在迁移之前安装，服务停止时继续运行，并且可以在备份中引用。
+"Name of an existing bucket.": 已存在的存储桶的名称。
+"Numeric user and group of the Job's pod. Default: that of a store or service with the same image.": Job 的 Pod 使用的用户和组 ID。默认与使用同一镜像的数据存储或服务相同。
+"PEM file with the CA of the server, relative to this file.": 服务器 CA 证书的 PEM 文件，路径相对于本文件。
+"Prefix of the object keys.": 对象名称的前缀。
+"Region of the bucket. Default: us-east-1.": 存储桶所在的区域。默认为 us-east-1。
+"S3-compatible storage, instead of the directory.": S3 兼容存储，代替目录。
+"Secret of the access key.": Access Key 对应的 Secret Key。
+"Stop the services during the backup. Stores without a backup command are then backed up too, as files.": 备份期间停止服务。此时没有备份命令的数据存储也会以文件形式备份。
+"The directory on that host.": 该主机上的目录。
+"The host that takes the backups, and stores them unless s3 is set. Default with s3: the first control plane.": 执行备份的主机；没有设置 s3 时，备份也保存在这台主机上。设置 s3 时默认为第一个控制平面节点。
+"The pod as kubectl exec takes it, such as {{ application }}-db-0 or service/db-primary.": Pod，写法与 kubectl exec 相同，例如 {{ application }}-db-0 或 service/db-primary。
+"The public key that backups are encrypted to, from age-keygen -pq. Default: a key that kk creates in the .kk directory.": 加密备份所用的公钥，由 age-keygen -pq 生成。默认使用 kk 在 .kk 目录中生成的密钥。
+"Time between two backups, such as 6h, or never.": 两次备份的间隔，例如 6h，或 never。
+"Time of day of a backup every 24h, by the host's clock.": 间隔为 24h 时每天备份的时间，以主机的时钟为准。
+"URL of the server, such as https://s3.example.com:9000.": 服务器的 URL，例如 https://s3.example.com:9000。
+"Version of the data that the services need. Increase it by one with each migration: a site that skips a release is then refused or backed up, as needed.": 服务需要的数据版本。每次迁移加一：现场跳过某个版本时，kk 据此拒绝或先备份。
+"kk app backup applies it": 由 kk app backup 应用
 "Reference of the image, with a tag or a digest.": 镜像地址，带 tag 或摘要。
 "Number of pods. Default: 1, which is also the most for a store.": Pod 的数量。默认为 1；保存数据的部分最多也只能是 1。
 "Command with its arguments, instead of that of the image.": 命令及其参数，代替镜像自带的命令。

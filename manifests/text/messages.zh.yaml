@@ -47,9 +47,7 @@ messages:
   "the application has neither services nor charts": 应用既没有 services 也没有 charts
   "the bundle must have the image: write one service for each, and use `when`": 制品包必须包含镜像：请为每种情况各写一个服务，并使用 `when`
   "the default of {} {reason}": "{} 的默认值{reason}"
-  "the store {} has no data": "{} 没有 data"
   "there is no service {:?}": 没有名为 {} 的服务
-  "there is no store {:?}": stores 里没有 {}
   "use it in env, run or files": 请用在 env、run 或 files 里
   "write 90s, 10m or 2h, a week at most": 写法如 90s、10m 或 2h，最长一周
   "write one such as 10Gi": 写法如 10Gi
@@ -82,7 +80,6 @@ messages:
   "The application needs {nodes} nodes that are ready, and the account of the kubeconfig may not see nodes.": 应用需要 {nodes} 个就绪的节点，而 kubeconfig 的账号无权查看节点。
   "The application needs {addons}, and the account of the kubeconfig may not see what is installed in other namespaces.": 应用需要 {addons}，而 kubeconfig 的账号无权查看其他命名空间里安装了什么。
   "the account of the kubeconfig needs the ClusterRole admin in the application's namespace": kubeconfig 的账号需要应用命名空间里的 ClusterRole admin
-  "the cluster does not tell of its applications": 集群没有返回应用的信息
   "name the registry that the cluster's nodes pull from: --registry HOST[:PORT][/FOLDER]": 请指定集群节点拉取镜像的仓库：--registry 主机[:端口][/目录]
   "--skip-push-images and --keep-image-names do without one: every node has the images then": 如果每个节点都已有镜像，可以用 --skip-push-images 和 --keep-image-names 代替
   "the bundle lacks the image {image}": 制品包缺少镜像 {image}
@@ -97,12 +94,9 @@ messages:
   "copy the kubeconfig into a folder of another disk": 请把 kubeconfig 复制到另一个磁盘的目录里
   "Without --key, kk accepts unsigned bundles for {}, and refused them before.": 没有 --key，kk 会接受 {} 的未签名制品包，而之前会拒绝。
   "{name} is a store, and each of its pods would have a volume with other data": "{name} 是保存数据的服务，多个 Pod 的卷里会是不同的数据"
-  "leave copies out; a database on several hosts comes with a chart of its own, in charts": 请去掉 copies；需要在多台主机上运行的数据库，请在 charts 里使用它自己的 chart
   "{name} has {now}, and its base is release {then}: sites that have the base would refuse it": "{name} 的交付编号是 {now}，而基础包是 {then}：已有基础包的现场会拒绝它"
   "no release number": 没有交付编号
   "release {now}": "{now}"
-  "it cannot become smaller again": 之后不能再缩小
-  "{host} is not connected": 没有连接到 {host}
   "write release: {} into the file": "请在文件里写 release: {}"
   "port {number} of the nodes, for {service}, belongs to the Service {owner} in the namespace {namespace}": "{service} 要用的节点端口 {number} 已被命名空间 {namespace} 里的 Service {owner} 占用"
   "the volume of {name} is of the StorageClass {class} and cannot become another one's: keep the StorageClass": "{name} 的卷属于 StorageClass {class}，不能改成别的：请保持原来的 StorageClass"
@@ -112,9 +106,6 @@ messages:
   "{service} keeps data in the StorageClass {class}, which the cluster does not have": "{service} 要把数据保存在 StorageClass {class} 里，但集群没有它"
   "{service} keeps data, and the cluster has no default StorageClass": "{service} 需要保存数据，但集群没有默认 StorageClass"
   "{service}: {port:?} is no port from 30000 to 32767": "{service}: {port} 不是 30000 到 32767 之间的端口"
-  "{} follows {} or a later version, and {from} runs here: install {} first": "{} 只能从 {} 或更高版本升级，这里运行的是 {from}：请先安装 {}"
-  "its vendor has said that there is no way back from {}": 供应商规定 {} 不能回滚
-  "{} is the first version at this site": "{} 是本现场安装的第一个版本"
   "name one of them: {}": 请指明其中一个：{}
   "several namespaces have a release {name}": 有多个 namespace 包含名为 {name} 的 release
   "its signature {} cannot be read": 无法读取它的签名 {}
@@ -129,36 +120,249 @@ messages:
   "{path} of the bundle is larger than {} MiB": 制品包中的 {path} 超过 {} MiB
   "{path} of the bundle is no text": 制品包中的 {path} 不是文本
   "name the bundle with the application: -a FILE": 请用 -a 文件 指定包含应用的制品包
-  "The change has failed. Going back to {} {}.": 升级失败，正在回滚到 {} {}。
-  "it was the first installation: the same command goes on": 这是首次安装：再执行一次同样的命令即可继续
-  "kk app rollback {name} goes back with its data; --allow-downgrade deploys the older bundle anyway": kk app rollback {name} 可以连同数据一起回滚；确实要部署旧制品包时，加 --allow-downgrade
   "kk app rollback {name} tries it again": 请用 kk app rollback {name} 再试一次
   "name one in spec.registry.privateRegistry, or add --skip-push-images if every node has the images": 请在 spec.registry.privateRegistry 中指定镜像仓库；如果每个节点都已有镜像，加 --skip-push-images
-  "the way back has failed too: {second}": 回滚也失败了：{second}
-  "when the cluster answers, kk app rollback {name} goes back": 集群恢复响应后，请用 kk app rollback {name} 回滚
-  "{name} is at {} again, with its data as before": "{name} 已回滚到 {}，数据与升级之前相同"
   "{name} {version} cannot run on this cluster; nothing was changed": "{name} {version} 不能在这个集群上运行；没有做任何改动"
-  "{name} {version} is an older delivery than {runs}, which runs; nothing was changed": "{name} {version} 比正在运行的 {runs} 更旧；没有做任何改动"
   "{} names no registry for the images of the application": "{} 没有为应用的镜像指定镜像仓库"
   "kk app list shows the applications": kk app list 可以列出应用
-  "no application {name} was deployed to {} from here": 没有从这里向 {} 部署过应用 {name}
   "lower-case letters, digits and \"-\", at most {LONGEST_NAME} of them": 只能用小写字母、数字和 "-"，最多 {LONGEST_NAME} 个字符
-  "no control plane tells of the cluster's applications": 在任何一个控制平面上都无法查询集群的应用
   "there is no application {name} on this cluster": 集群上没有名为 {name} 的应用
   "{name:?} cannot be the name of an application": "{name} 不能用作应用的名称"
-  "{}: its answer cannot be read": "{}: 无法读取它的回答"
-  "a change of {name} to {version} did not come to its end; nothing was changed": "{name} 升级到 {version} 时中断，还没有完成；没有做任何改动"
-  "kk app rollback {name} finishes the way back": 请用 kk app rollback {name} 完成回滚
-  "or deploy {version} again": 或者重新部署 {version}
   "the application's objects cannot be packed": 无法打包应用的对象
-  "the way of {name} back from {version} did not come to its end; nothing was changed": "{name} 从 {version} 回滚时中断，还没有完成；没有做任何改动"
   "kk app config asks these questions, and writes the file": kk app config 会询问这些问题，并写好文件
   "{} does not answer all questions of the application; nothing was changed": "{} 没有回答应用的全部问题；没有做任何改动"
-  "the cluster no longer has revision {} of it": 集群里已没有它的修订版本 {}
-  "{name} cannot go back from {version}: {reason}; nothing was changed": "{name} 不能从 {version} 回滚：{reason}；没有做任何改动"
   "the application cannot be written": 无法写入应用
   "move it away; the next kk app deploy begins a new one": 请把它移走；下次执行 kk app deploy 会新建
   "the site's applications cannot be written": 无法写入现场的应用记录
+  # application: backups
+  "a backup needs the command that restores it": 备份必须有对应的恢复命令
+  "a chart that is a store needs the name of its pod": 作为数据存储的 chart 必须写明 Pod 的名称
+  "a store has the name {:?} too": 已有名为 {} 的数据存储
+  "change needs a command in run, and a setting that is secret and not a file": change 必须在 run 中写明命令，且只能用于不是文件的保密设置
+  "remove copies; deliver a replicated database as a chart, and mark it with store": 请删除 copies；多副本数据库请以 chart 交付，并用 store 标记
+  "the store {name} has no data": 数据存储 {name} 没有 data
+  "the store {} has more than one backup": 数据存储 {} 定义了多个备份
+  "there is no store {name:?}": 没有名为 {name} 的数据存储
+  "it has format {0}, which needs a newer kk": 格式版本为 {0}，需要更新的 kk
+  "it is encrypted with another key": 它是用另一个密钥加密的
+  "it is not a backup of kk": 它不是 kk 的备份
+  "it is truncated or altered": 文件不完整或已被修改
+  "the S3 server answers {status} {code}": S3 服务器返回 {status} {code}
+  "the S3 server has stored another size than was sent": S3 服务器保存的大小与上传的不一致
+  "the S3 server sent no ETag": S3 服务器没有返回 ETag
+  "the bucket lists too many objects": 存储桶中的对象过多
+  "S3 storage needs endpoint, bucket, accessKeyId and secretAccessKey": S3 存储需要 endpoint、bucket、accessKeyId 和 secretAccessKey
+  "at least one backup must be kept": 至少要保留一份备份
+  "invalid interval {:?}": 时间间隔 {} 无效
+  "invalid time of day {:?}": 时间 {} 无效
+  "the endpoint must begin with https:// or http://": endpoint 必须以 https:// 或 http:// 开头
+  "there is no host {host:?} in spec.hosts": spec.hosts 中没有主机 {host}
+  "this is not a public key from age-keygen -pq: it begins with age1pq": 这不是 age-keygen -pq 生成的公钥：公钥以 age1pq 开头
+  "write one from 1m to 168h, or never": 请写 1m 到 168h 之间的值，或 never
+  "write one such as \"02:00\"": "写法如 \"02:00\""
+  "{host}: the transfer failed": "{host}: 传输失败"
+  "--stop does not apply to the backups of the cluster file": "--stop 不适用于集群配置文件中定义的备份"
+  "Not in the backup: {reason}": 未包含在备份中：{reason}
+  "This backup is on the same node as the data, and is lost with it. Use --to FILE or spec.backups for a copy elsewhere.": 这份备份和数据在同一个节点上，会随节点一起丢失。请用 --to FILE 或 spec.backups 备份到其他位置。
+  "a backup of {name} would contain no data": "{name} 没有可备份的数据"
+  "deleted the expired backup {location}": 已删除过期的备份 {location}
+  "name a new file, or a directory": 请指定一个新文件或目录
+  "set spec.backups.stop, or add --to FILE": 请设置 spec.backups.stop，或加上 --to FILE
+  "the Secret {} no longer exists": Secret {} 已不存在
+  "the ledger has no such backup": 台账中没有这份备份
+  "{name} cannot be backed up": 无法备份 {name}
+  "a backup outside the cluster is not deleted by a saved plan": 不能通过保存的计划删除集群之外的备份
+  "kk app backups {name} lists the backups": 用 kk app backups {name} 查看所有备份
+  "the backup {id} cannot be deleted": 无法删除备份 {id}
+  "the backup {location} cannot be deleted": 无法删除备份 {location}
+  "{name} has no backup {id:?}": "{name} 没有备份 {id}"
+  "Nothing has been replaced. Starting the services again.": 数据没有被替换，正在重新启动服务。
+  "The change has failed. Removing {name} again.": 变更失败，正在重新删除 {name}。
+  "The change has failed. Rolling back to {name} {}.": 变更失败，正在回滚到 {name} {}。
+  "The restore has failed. Putting the safety copy back.": 恢复失败，正在还原安全副本。
+  "ask the vendor for the releases in between": 请向供应商索取中间版本
+  "deploy {found} first": 请先部署 {found}
+  "deploy {version} again, or run kk app rollback {name}": 请重新部署 {version}，或执行 kk app rollback {name}
+  "kk app deploy --allow-downgrade deploys an older bundle on the data as it is": kk app deploy --allow-downgrade 可以在现有数据上部署旧制品包
+  "kk app deploy installs it, and finds the data that was kept": kk app deploy 会重新安装应用，并继续使用保留的数据
+  "kk app remove {name} --data finishes it": 请执行 kk app remove {name} --data 完成删除
+  "kk app restore {name} {id} restores the backup from before this change": kk app restore {name} {id} 可以恢复这次变更之前的备份
+  "kk app rollback {name} also restores the data; --allow-downgrade deploys the older bundle anyway": kk app rollback {name} 会同时回滚数据；确实要部署旧制品包，请加 --allow-downgrade
+  "no data was deleted: fix the cause, then run the same command again": 没有删除任何数据：请排除故障后再执行同样的命令
+  "put the old value back; or change it in the store yourself, and deploy with --secret-applied {setting}": 请改回原来的值；或者自己在数据存储中修改，再加上 --secret-applied {setting} 部署
+  "run the same kk app restore again, or kk app rollback {name}": 请再次执行同样的 kk app restore，或执行 kk app rollback {name}
+  "the backup {id} contains {parts}": 备份 {id} 包含 {parts}
+  "the backup {} has the data from before the last migration": 备份 {} 包含上次迁移之前的数据
+  "the data is that of the backup {id}, taken at {time}": 当前数据来自备份 {id}，备份时间 {time}
+  "the rollback failed too: {second}": 回滚也失败了：{second}
+  "the services are stopped: run kk app deploy to finish the change": 服务已停止：请执行 kk app deploy 完成变更
+  "the step \"{}\" failed": 步骤“{}”失败
+  "the stores keep their newer image, because it has already run on their volumes": 数据存储保留较新的镜像，因为它已经在这些卷上运行过
+  "this is the first installation, so there is nothing to roll back: fix the cause, then deploy again": 这是首次安装，没有可回滚的版本：请排除故障后重新部署
+  "what was written after that is only in the safety copy {id}; kk app backups {name} lists it": 此后写入的数据只保存在安全副本 {id} 中，可用 kk app backups {name} 查看
+  "when the cluster answers, run the same command again, or kk app rollback {name}": 集群恢复响应后，请再执行同样的命令，或执行 kk app rollback {name}
+  "{name} is at {} again": "{name} 已回到 {}"
+  "{name} is removed again": "{name} 已恢复为删除状态"
+  "{name} was not rolled back: {refusal}": "{name} 没有回滚：{refusal}"
+  "{what}: {refusal}; nothing was changed": "{what}：{refusal}；没有做任何改动"
+  "the nodes, storage and ports of the cluster cannot be read": 无法读取集群的节点、存储和端口
+  "{name} has no scheduled backups yet: run kk app backup {name}.": "{name} 还没有定时备份：请执行 kk app backup {name}。"
+  "the backup host {host} cannot be reached": 无法连接备份主机 {host}
+  "the backups in {} cannot be listed": 无法列出 {} 中的备份
+  "the settings of the S3 storage are invalid": S3 存储的配置无效
+  "a change has not finished: see kk app history {name}": 有变更尚未完成：见 kk app history {name}
+  "no backups are scheduled: run kk app backup": 没有定时备份：请执行 kk app backup
+  "pods are not ready: {waiting}": Pod 未就绪：{waiting}
+  "the backup at {time} failed: {reason}": "{time} 的备份失败：{reason}"
+  "there has been no backup since {}": 自 {} 以来没有备份
+  "version {version} is ready": 版本 {version} 已就绪
+  "the applications of the cluster cannot be read": 无法读取集群中的应用
+  "{name} cannot be removed": 无法删除 {name}
+  "{name} was removed, but a hook or an operator has deleted volumes": "{name} 已删除，但有 hook 或 operator 删除了卷"
+  "Not in the backup: {}": 未包含在备份中：{}
+  "The secret {} had another value when the backup was taken. The current value stays.": 备份时密码 {} 的值与现在不同，将保留当前的值。
+  "This plan covers the deployment. Once that has run, the same command plans the restore.": 这个计划只包含部署。部署完成后，同样的命令会生成恢复计划。
+  "add -a BUNDLE to deploy it first": 请加上 -a BUNDLE 先部署应用
+  "deploy the version that the backup was taken of, with the same settings": 请用相同的配置部署备份时的版本
+  "kk app backup {name} --to FILE takes one that can": 请用 kk app backup {name} --to FILE 备份到集群之外
+  "name the key of the site that took the backup with --backup-key FILE": 请用 --backup-key FILE 指定创建该备份的现场的密钥
+  "restore a backup from outside the cluster": 请恢复集群之外的备份
+  "the backup contains {key}, and the deployed version cannot restore that; nothing was changed": 备份包含 {key}，已部署的版本无法恢复它；没有做任何改动
+  "the backup is of the product {found}, not of {wanted}; nothing was changed": 这是产品 {found} 的备份，不是 {wanted} 的；没有做任何改动
+  "the backup {id} was on the volume {}, which is lost": 备份 {id} 所在的卷 {} 已丢失
+  "the backup {location} cannot be restored; nothing was changed": 无法恢复备份 {location}；没有做任何改动
+  "the backup {wanted} is on the volumes of {name}, and cannot be restored into another application": 备份 {wanted} 在 {name} 的卷上，不能恢复到其他应用
+  "the backup {} cannot be restored": 无法恢复备份 {}
+  "the vendor provides no command that restores {}": 供应商没有提供恢复 {} 的命令
+  "{location} is a backup of the application {}, not of {name}; nothing was changed": "{location} 是应用 {} 的备份，不是 {name} 的；没有做任何改动"
+  "{name} is deployed, and its data is not restored yet": "{name} 已部署，但数据尚未恢复"
+  "{name} is not deployed on this cluster; nothing was changed": "{name} 没有部署在这个集群上；没有做任何改动"
+  "{name} cannot be rolled back": 无法回滚 {name}
+  "kk cannot read its own binary": kk 无法读取自己的二进制文件
+  "kubectl cannot be copied to {}": 无法把 kubectl 复制到 {}
+  "run this command with a kk for the architecture of that host": 请用与该主机架构相同的 kk 执行这条命令
+  "the backup host cannot be reached": 无法连接备份主机
+  "the backup host {} runs a copy of this kk, which is built for {}": 备份主机 {} 要运行本机 kk 的副本，而本机 kk 的架构是 {}
+  "the backup of {name} failed on {}": "{name} 在 {} 上备份失败"
+  "the settings cannot be written": 无法写入配置
+  "Afterwards, restore {name} with kk app restore {name} BACKUP. Its newest backup outside the cluster is of {time}.": 之后请用 kk app restore {name} BACKUP 恢复 {name}。它在集群之外的最新备份时间是 {time}。
+  "It is not known which volumes are on {node}, because the API does not answer.": API 没有响应，无法确定 {node} 上有哪些卷。
+  "These volumes are only on {node}, and their data is lost with it: {}": 以下卷只存在于 {node} 上，数据会随它一起丢失：{}
+  "{name} has no backup outside the cluster. If {node} still runs, take one first: kk app backup {name} --to FILE": "{name} 在集群之外没有备份。如果 {node} 仍在运行，请先备份：kk app backup {name} --to FILE"
+  "The rest of the cluster file needs a plan of its own, once the API answers": API 恢复响应后，集群配置文件的其余部分需要单独的计划
+  "Then the rest of the cluster file is applied": 然后应用集群配置文件的其余部分
+  "A change of {name} has not finished. The receipt names the last version that passed its check.": "{name} 有变更尚未完成。回执中是最近一个通过检查的版本。"
+  "The receipt is made from the record on this machine, because the cluster cannot be asked: {error}": 无法查询集群，回执根据本机的记录生成：{error}
+  "kk app list shows the applications; kk app deploy records the bundle": kk app list 列出所有应用；kk app deploy 会记录制品包
+  "no bundle is known to run as {name}": 没有 {name} 对应的制品包记录
+  "Backups are encrypted with the new key {}. Copy it to a safe place now: no backup can be restored without it.": 备份使用新生成的密钥 {} 加密。请立即把它复制到安全的地方：没有它就无法恢复任何备份。
+  "the backup key {} cannot be read": 无法读取备份密钥 {}
+  "{} contains no age key": "{} 中没有 age 密钥"
+  "deleting the backup": 删除备份
+  "kk app backups {name} lists the backups, and deletes one with --delete ID": 用 kk app backups {name} 查看备份，加 --delete ID 可以删除
+  "reading the backup": 读取备份
+  "the backup": 备份
+  "the backup cannot be read: {}": 无法读取备份：{}
+  "the backup cannot be written: {}": 无法写入备份：{}
+  "the backup has no destination": 没有指定备份的保存位置
+  "the backup volume {} is full": 备份卷 {} 已满
+  "the backup {id} is truncated or altered: its checksum differs, and it has {size} of {recorded}": 备份 {id} 不完整或已被修改：校验和不一致，大小为 {size}，应为 {recorded}
+  "the restore": 恢复操作
+  "{what} of {key} failed with exit code {code}": "{key}: {what}失败，退出码 {code}"
+  "{what} of {key} has no data": "{key}: {what}没有数据"
+  "{what} of {key} is incomplete": "{key}: {what}不完整"
+  "its image needs sh and tar: the vendor can name another one in backupImage": 镜像中需要有 sh 和 tar：供应商可以用 backupImage 指定其他镜像
+  "no image is known that can open the volume of {}": 没有可用于打开 {} 的卷的镜像
+  "the pod that opens the volume of {} does not start": 用于打开 {} 的卷的 Pod 无法启动
+  "event of {}: {line}": "{} 的事件：{line!}"
+  "pod {name} has the status {state}": Pod {name} 的状态是 {state}
+  "pod {name} is not ready: {state}": Pod {name} 未就绪：{state}
+  "{}, exit code {code}": "{}，退出码 {code}"
+  "The pods of {name} cannot be checked in advance: {}": 无法预先检查 {name} 的 Pod：{}
+  "ask the vendor, or the administrator of the cluster": 请联系供应商或集群管理员
+  "the cluster refuses pods of this version": 集群拒绝这个版本的 Pod
+  "the vendor sets resources for these pods, or the site adds a LimitRange with defaults": 请供应商为这些 Pod 设置 resources，或由现场添加带默认值的 LimitRange
+  "the vendor sets user for these pods, or the site lowers the Pod Security level of the namespace": 请供应商为这些 Pod 设置 user，或由现场降低命名空间的 Pod Security 级别
+  "Helm failed": Helm 执行失败
+  "Helm has no record of the release {release}": Helm 没有 release {release} 的记录
+  "revision {revision} of the release {release} is missing or damaged": release {release} 的修订版本 {revision} 不存在或已损坏
+  "the chart has a PersistentVolumeClaim in a List, and Helm would delete it": chart 的 List 中有 PersistentVolumeClaim，Helm 会删除它
+  "the manifest of the release cannot be read": 无法读取 release 的 manifest
+  "the namespace has a Helm release {release} of another chart, which kk did not install": 命名空间中已有另一个 chart 的 Helm release {release}，它不是 kk 安装的
+  "the Job no longer exists": Job 已不存在
+  "the Job {} has failed": Job {} 失败
+  "the Job {} has not finished within {} s": Job {} 没有在 {} 秒内完成
+  "the cluster refuses the pod of the Job {}": 集群拒绝 Job {} 的 Pod
+  "kubectl get {} printed invalid output": kubectl get {} 的输出无效
+  "kubectl printed more than {} MiB": kubectl 的输出超过 {} MiB
+  "no answer from the API server: {reason}": API server 没有响应：{reason}
+  "the ConfigMap {}-change is damaged": ConfigMap {}-change 已损坏
+  "The step {} failed, and the run continues: {failure}": 步骤 {} 失败，继续执行：{failure}
+  "the bundle has no release {release}": 制品包中没有 release {release}
+  "Kubernetes has not issued a token for the backups": Kubernetes 没有为备份签发 token
+  "the Secret {secret} no longer has the setting {setting}": Secret {secret} 中已没有设置 {setting}
+  "the command failed in {}": 命令在 {} 中执行失败
+  "another kk has changed the application, and this one stops": 另一个 kk 修改了这个应用，本次执行停止
+  "restore the Secret from an etcd snapshot": 请从 etcd 快照恢复这个 Secret
+  "the Secret {SECRET} is damaged": Secret {SECRET} 已损坏
+  "the application was changed during the backup": 应用在备份期间发生了变更
+  "the ledger cannot be saved: {error}": 无法保存台账：{error}
+  "the ledger cannot be saved: {failure}": 无法保存台账：{failure}
+  "the ledger has format {}, which needs a newer kk": 台账的格式版本为 {}，需要更新的 kk
+  "the volume {shown} belongs to a store without backup and restore commands; --stop copies its files": 卷 {shown} 所属的数据存储没有备份和恢复命令；加 --stop 可以复制它的文件
+  "the volume {shown} does not belong to the application": 卷 {shown} 不属于这个应用
+  "the volume {shown} is a block device": 卷 {shown} 是块设备
+  "the volume {shown} is not bound": 卷 {shown} 尚未绑定
+  "{} of {workload} is a directory of the host": "{workload} 的 {} 是主机上的目录"
+  "not ready within {} s: {}": "{} 秒内没有就绪：{}"
+  "these have not ended within {} s, and may still write": 以下对象没有在 {} 秒内结束，可能仍在写入
+  "{} of {} has not answered within {} s": "{1} 的 {0} 在 {2} 秒内没有响应"
+  "a restore has not finished, and the data is incomplete": 恢复尚未完成，数据不完整
+  "a store was initialized with another value of {setting}, and the vendor provides no command to change it": 数据存储初始化时 {setting} 使用的是另一个值，供应商没有提供修改它的命令
+  "it is not deployed": 应用没有部署
+  "its removal with --data has not finished": 带 --data 的删除尚未完成
+  "the backup from before the migration to {version} no longer exists": 迁移到 {version} 之前的备份已不存在
+  "the backup was taken of incomplete data, after an interrupted restore": 这份备份是在恢复中断后做的，数据不完整
+  "the change to {version} has not finished": 到 {version} 的变更尚未完成
+  "the data is of {found}, which is newer than {version}": 数据属于 {found}，比 {version} 更新
+  "the data of {part} is incomplete, and the backup does not contain it": "{part} 的数据不完整，而备份中不包含它"
+  "the migration of {version} cannot be rolled back": "{version} 的迁移无法回滚"
+  "the migration to {found} has not finished, and {version} has no migration": 到 {found} 的迁移尚未完成，而 {version} 没有迁移命令
+  "the unfinished change needs this backup for its rollback": 未完成的变更需要这份备份才能回滚
+  "{version} follows {needed} or a later version, and the data is of {found}: install {needed} first": "{version} 只能从 {needed} 或更高版本升级，而数据属于 {found}：请先安装 {needed}"
+  "{version} is an older delivery than {deployed}": "{version} 比已部署的 {deployed} 更旧"
+  "{version} is not known to work with the current data": 无法确认 {version} 能使用当前的数据
+  "{version} is the first version at this site": "{version} 是本现场的第一个版本"
+  "{version} needs data version {needed} and has no migration, and the data is at version {found}": "{version} 需要数据版本 {needed} 且没有迁移命令，而当前数据版本是 {found}"
+  # application: titles of steps
+  "Back up the data of {}": 备份 {} 的数据
+  "Change {setting} in the store": 在数据存储中修改 {setting}
+  "Check the pods with a server-side dry run": 通过服务端 dry run 检查 Pod
+  "Create the Secrets for the settings": 为配置创建 Secret
+  "Delete finished Jobs and old Helm revisions": 删除已完成的 Job 和旧的 Helm 修订版本
+  "Delete the backup {}": 删除备份 {}
+  "Delete the files of the interrupted backup {}": 删除中断的备份 {} 的文件
+  "Delete the namespace with all volumes": 删除命名空间及其全部卷
+  "Install the release {}": 安装 release {}
+  "Migrate the data to {version}": 把数据迁移到 {version}
+  "Record that the store has the new {setting}": 记录数据存储已使用新的 {setting}
+  "Record the attempt in the ledger": 在台账中记录本次操作
+  "Record the result in the ledger": 在台账中记录结果
+  "Record the rollback in the ledger": 在台账中记录回滚
+  "Replace the lost volumes {}": 重建丢失的卷 {}
+  "Restart the stores": 重启数据存储
+  "Restore {} from the backup {}": 从备份 {1} 恢复 {0}
+  "Roll the release {release} back to revision {}": 把 release {release} 回滚到修订版本 {}
+  "Run the vendor's check": 执行供应商的检查
+  "Start the services and wait for them": 启动服务并等待就绪
+  "Stop migration Jobs": 停止迁移 Job
+  "Stop the services and Jobs": 停止服务和 Job
+  "Take a safety copy of {}": 为 {} 保存安全副本
+  "Undo the migration with backRun": 用 backRun 撤销迁移
+  "Uninstall the release {release} and keep its volumes": 卸载 release {release} 并保留它的卷
+  "Verify the backup {}": 校验备份 {}
+  "Wait for the Job of the last attempt": 等待上次操作的 Job
+  "Wait for the stores": 等待数据存储就绪
   # jobs
   "give each host its new address first, then write the same addresses into the cluster file": 请先给每台主机配置新地址，再把同样的地址写入集群配置文件
   "{} does not fit the hosts; nothing was changed": "{} 与主机不符；没有做任何改动"
@@ -2803,6 +3007,7 @@ composed:
 
 # What is done on hosts, as plans and errors name it: titles of commands and of waits in src/install.
 parts:
+  Remove the backup schedule: 删除定时备份
   "no /{path}": 删除 /{path}
   "lines \"{marker}\" in {path}": "{path} 中的“{marker}”部分"
   Stop the etcd that kk did not start: 停止不是由 kk 启动的 etcd
@@ -2955,6 +3160,21 @@ parts:
 
 # Headings and cells of tables.
 words:
+  "deploy": 部署
+  "rollback": 回滚
+  "restore": 恢复
+  "backup": 备份
+  "remove": 删除
+  "action": 操作
+  "manual": 手动
+  "MISSING": 已丢失
+  "external": 集群外
+  "kind": 类型
+  "contains": 内容
+  "location": 位置
+  "applications": 应用
+  "before upgrade": 升级前
+  "safety copy": 安全副本
   "host": 主机
   "concern": 类别
   "roles": 角色

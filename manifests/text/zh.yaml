@@ -153,6 +153,8 @@ commands:
     arguments:
       name: 应用在本现场的名称，例如 shop-test：在单独的命名空间里再装一份同样的应用
       settings: 保存答案的文件，代替集群配置文件或 kubeconfig 旁边的 NAME.settings.yaml
+      skip_backup: 变更前不备份，例如数据存储无法启动时；迁移可能因此无法回滚
+      secret_applied: 数据存储已经使用这个保密设置的新值；可以重复
       filename: 集群配置文件
       kubeconfig: 不是由 kk 安装的集群的 kubeconfig，例如 OpenShift 或 RKE2
       keys: 配合 --kubeconfig：只接受这个密钥签名的制品包；可以重复
@@ -192,6 +194,65 @@ commands:
       filename: 集群配置文件
       kubeconfig: 不是由 kk 安装的集群的 kubeconfig，例如 OpenShift 或 RKE2
       name: 应用的名称
+  app backup:
+    help: |-
+      备份应用的数据存储和卷
+
+      集群配置文件中有 spec.backups 时，安装定时任务并在备份主机上备份。既没有 spec.backups 也没有 --to 时，备份保存在应用自己的节点上。未备份的卷会逐个列出。
+    arguments:
+      filename: 集群配置文件
+      kubeconfig: 不是由 kk 安装的集群的 kubeconfig，例如 OpenShift 或 RKE2
+      name: 应用的名称
+      backups: 包含 spec.backups 各字段的文件，代替集群配置文件中的设置；其中的 directory 是本机的目录
+      to: 把加密的备份写到本机的这个文件或目录
+      stop: 备份期间停止服务，并复制没有备份命令的数据存储的文件
+  app backups:
+    help: |-
+      列出或删除应用的备份
+
+      列出应用备份卷上和集群之外的备份，最新的在前。
+    arguments:
+      filename: 集群配置文件
+      kubeconfig: 不是由 kk 安装的集群的 kubeconfig，例如 OpenShift 或 RKE2
+      name: 应用的名称
+      backups: 包含 spec.backups 各字段的文件，代替集群配置文件中的设置；其中的 directory 是本机的目录
+      delete: 删除这个 ID 的备份
+  app restore:
+    help: |-
+      用备份替换应用的数据
+
+      先校验备份、停止服务，并为当前数据保存安全副本。丢失节点上的卷会重建。加 -a 时，尚未部署的应用会先用备份中的配置和密码部署。
+    arguments:
+      filename: 集群配置文件
+      kubeconfig: 不是由 kk 安装的集群的 kubeconfig，例如 OpenShift 或 RKE2
+      name: 应用的名称
+      backups: 包含 spec.backups 各字段的文件，代替集群配置文件中的设置；其中的 directory 是本机的目录
+      backup: kk app backups 列出的 ID、一个文件，或 "latest"（spec.backups 目的地中最新的备份）
+      artifact: 应用的制品包，用于尚未部署该应用的集群
+      other: 恢复到这个名称的应用，例如 shop-test，原应用保持不变
+      backup_key: 解密备份的密钥，代替 .kk 目录中的 backup.key
+      keys: 配合 --kubeconfig：只接受这个密钥签名的制品包；可以重复
+  app deploy:
+    help: |-
+      把应用升级到制品包里的版本
+
+      先备份和迁移数据，再升级全部服务。任何一步失败，服务和数据一起回滚到原来的版本。可以重复执行：中断的升级会继续，已经符合要求时不做改动。
+    arguments:
+      name: 应用在本现场的名称，例如 shop-test：在单独的命名空间里再装一份同样的应用
+      settings: 保存答案的文件，代替集群配置文件或 kubeconfig 旁边的 NAME.settings.yaml
+      filename: 集群配置文件
+      kubeconfig: 不是由 kk 安装的集群的 kubeconfig，例如 OpenShift 或 RKE2
+      keys: 配合 --kubeconfig：只接受这个密钥签名的制品包；可以重复
+      registry: 配合 --kubeconfig：节点拉取镜像的仓库，后面可以带目录
+      username: 镜像仓库的用户名；不写则使用 docker login 的登录信息
+      password_file: 只包含密码的文件
+      pull_username: Pod 拉取镜像的用户名，用于节点没有仓库账号的集群
+      pull_password_file: 只包含拉取密码的文件
+      plain_http: 镜像仓库使用 HTTP，不使用 TLS
+      ca_cert: 镜像仓库的 CA 证书（PEM）
+      insecure: 不校验镜像仓库的证书
+      allow_host: 属于该镜像仓库的其他主机，例如颁发 token 的服务器；可以重复
+      keep_image_names: 不把镜像仓库写进镜像名称：节点已配置指向它的镜像加速
   app remove:
     help: |-
       删除应用
@@ -968,6 +1029,7 @@ phases:
   auto-renew: 证书自动续期
   back-*: 恢复向 * 调度 Pod
   backup: 备份镜像仓库
+  backup-host: 在备份主机上备份
   balancers: 负载均衡
   begin: 卸载准备
   binaries: Kubernetes 程序
@@ -1058,7 +1120,7 @@ phases:
   stop-api: 停止控制平面
   stop-etcd: 停止 etcd
   stores: 保存数据的服务
-  store-volumes: 卷的大小
+  verify-backup: 校验备份
   volumes: 卷的大小
   pull: 拉取镜像的账号
   system: 操作系统设置
@@ -1079,6 +1141,7 @@ steps:
   adopt/node: 纳管节点
   adopt/registry: 纳管镜像仓库
   application/*: 更新应用
+  application/schedule: 定时备份
   application/helm: 安装应用使用的 Helm
   docker/install: 安装 Docker
   endpoint/haproxy: 安装 HAProxy

@@ -21,6 +21,8 @@ helm_version=v4.2.0
 # Releases that it has made are taken over by Helm 4.
 helm_3_version=v3.19.0
 cargo_deny_version=0.19.0
+# The S3 server of the tests.
+rclone_version=1.73.3
 rattler_version=0.28.0
 
 crictl_version=v1.36.0

@@ -59,6 +59,7 @@ impl ApplicationSpec {
     /// Every image, each once.
     fn all_images(&self) -> Vec<ManifestImage> {
         let own = self.parts().map(|(_, one)| &one.image).chain(self.migrate.iter().map(|migrate| &migrate.image));
+        let own = own.chain(Some(&self.backup_image).filter(|image| !image.is_empty()));
         let own = own.map(|image| ManifestImage::Reference(image.clone()));
         let mut images: Vec<ManifestImage> = Vec::new();
         for image in self.images.iter().cloned().chain(own) {
@@ -91,6 +92,7 @@ impl ApplicationSpec {
     /// The image that has none.
     pub fn with_images(mut self, named: impl Fn(&str) -> Option<String>) -> Result<Self, String> {
         let services = self.stores.values_mut().chain(self.services.values_mut()).map(|one| &mut one.image);
+        let services = services.chain(Some(&mut self.backup_image).filter(|image| !image.is_empty()));
         for image in services.chain(self.migrate.as_mut().map(|migrate| &mut migrate.image)) {
             *image = named(image).ok_or_else(|| image.clone())?;
         }
@@ -106,7 +108,8 @@ mod tests {
     fn every_pod_asks_the_sites_registry() {
         let mut sample = sample::sample();
         sample.spec = sample.spec.with_images(|image| Some(format!("hub.example/{image}"))).unwrap();
-        let objects = sample.objects();
+        let record = sample.record();
+        let objects = sample.objects(&record);
         let mut all = [objects.stores(), objects.services()].concat();
         all.push(objects.migration(sample.spec.migrate.as_ref().unwrap(), "job", false));
         let text = serde_json::Value::Array(all).to_string();

@@ -2,6 +2,13 @@
 
 use std::time::Duration;
 
+/// How long a backup, a restore or a migration may take, unless the vendor names a time.
+pub const MIGRATION: Duration = Duration::from_secs(3600);
+/// The same for services to become ready.
+pub const START: Duration = Duration::from_secs(600);
+/// The same for the page of the check.
+pub const CHECK: Duration = Duration::from_secs(120);
+
 /// Reads one; `None` where the text is none.
 pub fn parse(text: &str) -> Option<Duration> {
     let (number, unit) = text.split_at(text.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(text.len()));

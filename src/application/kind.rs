@@ -33,6 +33,10 @@ pub struct ApplicationSpec {
     /// The oldest version that this one can follow directly. Older sites must install a version between them first.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub upgrades_from: String,
+    /// Version of the data that the services need. Increase it by one with each migration: a site that skips a release is then
+    /// refused or backed up, as needed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub data_version: Option<u32>,
     /// A text file about the changes, relative to this file. `kk app deploy` shows it before it asks.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub notes: String,
@@ -58,11 +62,17 @@ pub struct ApplicationSpec {
     pub needs: ApplicationNeeds,
     /// Questions that a site answers once.
     pub settings: Vec<Setting>,
-    /// What keeps data, such as a database. Stores are never rolled back.
+    /// What keeps data, such as a database. A rollback never puts an older image on a volume that a newer one has run on.
     pub stores: BTreeMap<String, Service>,
     /// Brings the data of a store to the new version, before the services start.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub migrate: Option<Migrate>,
+    /// How stores are backed up and restored, in addition to `migrate.backup`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub backups: Vec<StoreBackup>,
+    /// An image with `sh` and `tar` that reads and writes the volumes of services for backups. Default: the image of a store.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub backup_image: String,
     /// Helm charts of your own.
     pub charts: Vec<AppChart>,
     /// The services. They are installed, upgraded and rolled back together.
@@ -127,6 +137,19 @@ pub struct Setting {
     /// The answer is the content of a file of the site, such as a licence.
     #[serde(skip_serializing_if = "is_false")]
     pub file: bool,
+    /// How a store gets a new value of this secret. Without it, kk refuses to change a password that a store uses.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub change: Option<SecretChange>,
+}
+
+/// A command that changes a password in a store.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields, default)]
+pub struct SecretChange {
+    /// Name of the store.
+    pub store: String,
+    /// Command in its pod. The variables `KK_OLD` and `KK_NEW` have the values. It may run twice.
+    pub run: Vec<String>,
 }
 
 #[allow(clippy::trivially_copy_pass_by_ref)]
@@ -247,6 +270,12 @@ pub struct Migrate {
     /// Environment variables.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub env: BTreeMap<String, String>,
+    /// CPU and memory of the Job's pod. A namespace with a quota needs them.
+    #[serde(skip_serializing_if = "Resources::is_default")]
+    pub resources: Resources,
+    /// Numeric user and group of the Job's pod. Default: that of a store or service with the same image.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub user: Option<u32>,
     /// What it takes to go back to the version before.
     pub back: Option<Back>,
     /// For `back: command`: runs in the same image, before the old services start.
@@ -312,6 +341,21 @@ pub struct AppChart {
     /// Installed only if this is true, such as `{{ withSearch }}`.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub when: String,
+    /// Makes the chart a store: it is installed before the migration, keeps running while services are stopped, and can be named
+    /// in a backup.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub store: Option<ChartStore>,
+}
+
+/// Where the commands for a chart's database run.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields, default)]
+pub struct ChartStore {
+    /// The pod as `kubectl exec` takes it, such as `{{ application }}-db-0` or `service/db-primary`.
+    pub pod: String,
+    /// Its container. Default: the first.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub container: String,
 }
 
 /// A page that must answer.

@@ -8,10 +8,12 @@ mod file;
 pub mod fill;
 mod kind;
 pub mod objects;
+mod record;
 #[cfg(test)]
 pub(crate) mod sample;
 mod validate;
 
 pub use carried::{PLACE, carried, place};
-pub use file::read;
+pub use file::{read, read_for_export};
 pub use kind::*;
+pub use record::VersionRecord;

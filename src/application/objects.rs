@@ -5,14 +5,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::{Map, Value, json};
 
 use super::fill::{FilledValue, KnownSettings, variable};
-use super::kind::{ApplicationSpec, Data, Migrate, Resources, Service, Spread};
+use super::kind::{Data, Migrate, Resources, Service, Spread};
+use super::{VersionRecord, duration};
 use crate::digest::Digest;
 
-/// Where a store's pod has the volume for its backups. The scripts of changes know it too.
-const BACKUPS: &str = "/kk-backups";
+/// Where a pod mounts a backup volume.
+pub const BACKUPS: &str = "/kk-backups";
 /// Label of everything that belongs to an application, with its name at the site.
 pub const INSTANCE: &str = "app.kubernetes.io/instance";
-const COMPONENT: &str = "app.kubernetes.io/name";
+pub const COMPONENT: &str = "app.kubernetes.io/name";
 
 /// How long a pod that is to end goes on answering, so that nobody is sent to one that is gone.
 const GOODBYE: u32 = 5;
@@ -22,14 +23,10 @@ const GOODBYE: u32 = 5;
 pub struct ApplicationObjects<'a> {
     /// The application's name at the site, and that of its namespace.
     pub name: &'a str,
-    pub spec: &'a ApplicationSpec,
+    pub record: &'a VersionRecord,
     pub known: &'a KnownSettings,
     /// Texts of the vendor's files, by their paths beside the Application.
     pub files: &'a BTreeMap<String, String>,
-    /// The Secret with the secret answers.
-    pub secret: &'a str,
-    /// The Secret with the vendor's files that have secret answers in them. It changes with these files, and leaves alone who has none.
-    pub secret_files: &'a str,
     pub cluster: &'a ClusterFacts,
 }
 
@@ -62,8 +59,8 @@ impl ApplicationObjects<'_> {
     /// What keeps data.
     pub fn stores(&self) -> Vec<Value> {
         let mut objects = Vec::new();
-        for (name, store) in self.wanted(&self.spec.stores) {
-            let backup = self.spec.migrate.as_ref().and_then(|migrate| migrate.backup.as_ref());
+        for (name, store) in self.wanted(&self.record.application.stores) {
+            let backup = self.record.application.migrate.as_ref().and_then(|migrate| migrate.backup.as_ref());
             let backup = backup.filter(|backup| backup.store == name);
             if let Some(backup) = backup {
                 let data = store.data.clone().unwrap_or_default();
@@ -88,7 +85,9 @@ impl ApplicationObjects<'_> {
 
     /// The services that the site wants.
     pub fn services(&self) -> Vec<Value> {
-        self.wanted(&self.spec.services).flat_map(|(name, service)| self.service(name, service, false)).collect()
+        self.wanted(&self.record.application.services)
+            .flat_map(|(name, service)| self.service(name, service, false))
+            .collect()
     }
 
     /// The Job that brings data to this version, under this name; with `back`, the one that brings it back.
@@ -97,6 +96,11 @@ impl ApplicationObjects<'_> {
             image: migrate.image.clone(),
             run: if back { migrate.back_run.clone() } else { migrate.run.clone() },
             env: migrate.env.clone(),
+            resources: migrate.resources.clone(),
+            user: migrate.user.or_else(|| {
+                let mut alike = self.record.application.parts().filter(|(_, one)| one.image == migrate.image);
+                alike.find_map(|(_, one)| one.user).filter(|_| self.record.restricted)
+            }),
             ..Service::default()
         };
         let mut template = self.pod("migrate", &service, false);
@@ -209,7 +213,8 @@ impl ApplicationObjects<'_> {
     /// The template of a service's pods.
     fn pod(&self, name: &str, service: &Service, has_backups: bool) -> Value {
         let mut container = json!({ "name": name, "image": service.image, "resources": resources(&service.resources) });
-        let mut env = Variables { known: self.known, secret: self.secret, needed: BTreeSet::new(), own: Vec::new() };
+        let (record, is_store) = (self.record, self.record.application.stores.contains_key(name));
+        let mut env = Variables { known: self.known, record, is_store, needed: BTreeSet::new(), own: Vec::new() };
         service.env.iter().for_each(|(name, text)| env.add(name, text));
         if !service.run.is_empty() {
             container["command"] = json!(service.run.iter().map(|text| env.argument(text)).collect::<Vec<_>>());
@@ -226,8 +231,9 @@ impl ApplicationObjects<'_> {
             container["readinessProbe"] = with(ready, json!({ "periodSeconds": 3, "timeoutSeconds": 3 }));
             if !service.alive.is_empty() {
                 // A service that takes long to start is not started again meanwhile.
+                let tries = (duration::or(&record.application.within, duration::START).as_secs() / 3).max(200);
                 container["startupProbe"] =
-                    with(page(&service.alive), json!({ "periodSeconds": 3, "failureThreshold": 200 }));
+                    with(page(&service.alive), json!({ "periodSeconds": 3, "failureThreshold": tries }));
                 container["livenessProbe"] =
                     with(page(&service.alive), json!({ "periodSeconds": 10, "timeoutSeconds": 5 }));
             }
@@ -245,10 +251,10 @@ impl ApplicationObjects<'_> {
                     ("files", json!({ "configMap": { "name": format!("{name}-files") } }), item(index))
                 }
                 MountedContent::Answer(key) => {
-                    ("secrets", json!({ "secret": { "secretName": self.secret } }), key.clone())
+                    ("secrets", json!({ "secret": { "secretName": record.secret } }), key.clone())
                 }
                 MountedContent::Hidden(key) => {
-                    ("secret-files", json!({ "secret": { "secretName": self.secret_files } }), key.clone())
+                    ("secret-files", json!({ "secret": { "secretName": record.secret_files } }), key.clone())
                 }
             };
             sources.insert(volume, source);
@@ -277,6 +283,14 @@ impl ApplicationObjects<'_> {
         }
         if let Some(user) = service.user {
             spec["securityContext"] = json!({ "runAsUser": user, "runAsGroup": user, "fsGroup": user });
+            if record.restricted && user != 0 {
+                spec["securityContext"]["runAsNonRoot"] = json!(true);
+                spec["securityContext"]["seccompProfile"] = json!({ "type": "RuntimeDefault" });
+                // A binary with this file capability cannot be executed without it, and `restricted` allows it.
+                let capabilities = json!({ "drop": ["ALL"], "add": ["NET_BIND_SERVICE"] });
+                spec["containers"][0]["securityContext"] =
+                    json!({ "allowPrivilegeEscalation": false, "capabilities": capabilities });
+            }
         }
         if service.spread == Some(Spread::Hosts) {
             spec["topologySpreadConstraints"] = json!([{
@@ -363,7 +377,8 @@ fn with(mut one: Value, other: Value) -> Value {
 /// Environment variables of a container, with those that others need before them: Kubernetes expands `$(NAME)` only for these.
 struct Variables<'a> {
     known: &'a KnownSettings,
-    secret: &'a str,
+    record: &'a VersionRecord,
+    is_store: bool,
     needed: BTreeSet<String>,
     own: Vec<Value>,
 }
@@ -397,7 +412,8 @@ impl Variables<'_> {
     }
 
     fn of_secret(&self, name: &str, secret: &str) -> Value {
-        json!({ "name": name, "valueFrom": { "secretKeyRef": { "name": self.secret, "key": secret } } })
+        let source = self.record.store_secrets.get(secret).filter(|_| self.is_store).unwrap_or(&self.record.secret);
+        json!({ "name": name, "valueFrom": { "secretKeyRef": { "name": source, "key": secret } } })
     }
 
     fn all(self) -> Vec<Value> {
@@ -420,7 +436,8 @@ mod tests {
     #[test]
     fn each_service_becomes_what_kubernetes_runs() {
         let sample = sample::sample();
-        let objects = sample.objects();
+        let record = sample.record();
+        let objects = sample.objects(&record);
         assert_eq!(kinds(&objects.stores()), ["PersistentVolumeClaim db-backups", "StatefulSet db", "Service db"]);
         let services = objects.services();
         assert_eq!(
@@ -443,7 +460,8 @@ mod tests {
     #[test]
     fn no_secret_answer_is_in_an_object() {
         let sample = sample::sample();
-        let objects = sample.objects();
+        let record = sample.record();
+        let objects = sample.objects(&record);
         let migrate = sample.spec.migrate.as_ref().unwrap();
         let mut all = [objects.stores(), objects.services()].concat();
         all.extend([objects.migration(migrate, "job", false), objects.migration(migrate, "job", true)]);
@@ -455,7 +473,7 @@ mod tests {
     fn older_clusters_get_no_field_that_they_do_not_know() {
         let mut sample = sample::sample();
         let has = |sample: &sample::SampleApplication| {
-            Value::Array(sample.objects().services()).to_string().contains("preStop")
+            Value::Array(sample.objects(&sample.record()).services()).to_string().contains("preStop")
         };
         assert!(has(&sample));
         sample.cluster.kubernetes = (1, 29);

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::answers::{self, GivenAnswers};
 use super::fill::KnownSettings;
 use super::objects::{ApplicationObjects, ClusterFacts};
-use super::{ApplicationSpec, read};
+use super::{ApplicationSpec, VersionRecord, read};
 use crate::yaml;
 
 /// A secret answer, which must be in no object.
@@ -82,16 +82,17 @@ pub fn sample() -> SampleApplication {
 }
 
 impl SampleApplication {
-    pub fn objects(&self) -> ApplicationObjects<'_> {
-        let Self { spec, known, files, cluster } = self;
-        ApplicationObjects {
-            name: "shop",
-            spec,
-            known,
-            files,
-            secret: "shop-settings-1",
-            secret_files: "shop-files-1",
-            cluster,
+    pub fn record(&self) -> VersionRecord {
+        VersionRecord {
+            application: self.spec.clone(),
+            answers: self.known.plain.clone(),
+            secret: "shop-settings-1".into(),
+            secret_files: "shop-files-1".into(),
+            ..VersionRecord::default()
         }
+    }
+
+    pub fn objects<'a>(&'a self, record: &'a VersionRecord) -> ApplicationObjects<'a> {
+        ApplicationObjects { name: "shop", record, known: &self.known, files: &self.files, cluster: &self.cluster }
     }
 }

@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use super::answers::{default_of, unfit};
 use super::fill::{self, NAME, REGISTRY, SECRETS};
-use super::{ApplicationFile, ApplicationSpec, Back, Migrate, Service, duration};
+use super::{ApplicationFile, ApplicationSpec, Back, Migrate, Service, StoreBackup, duration};
 use crate::cluster::names;
 use crate::cluster::validate::{Problems, architecture, header};
 use crate::quantity;
@@ -46,7 +46,7 @@ pub fn validate(file: &ApplicationFile) -> Vec<Problem> {
     }
     for (name, _) in spec.stores.iter().filter(|(_, store)| !["", "1"].contains(&store.copies.trim())) {
         let message = format!("{name} is a store, and each of its pods would have a volume with other data");
-        let hint = "leave copies out; a database on several hosts comes with a chart of its own, in charts";
+        let hint = "remove copies; deliver a replicated database as a chart, and mark it with store";
         problems.push(Problem::new(all.key("stores").key(name).key("copies"), message).hint(hint));
     }
     for name in spec.services.keys().filter(|name| spec.stores.contains_key(*name)) {
@@ -56,6 +56,7 @@ pub fn validate(file: &ApplicationFile) -> Vec<Problem> {
         migration(spec, migrate, &mut problems);
     }
     charts(spec, &mut problems);
+    backups(spec, &mut problems);
     if spec.services.is_empty() && spec.charts.is_empty() {
         problems.add(all.clone(), "the application has neither services nor charts");
     }
@@ -103,6 +104,14 @@ fn settings(spec: &ApplicationSpec, problems: &mut Problems) {
             problems.add(path.key("name"), format!("another setting has the name {:?}", setting.name));
         }
         seen.push(&setting.name);
+        if let Some(change) = &setting.change {
+            let path = path.key("change");
+            store(spec, path.key("store"), &change.store, problems);
+            change.run.iter().for_each(|word| text(spec, &path.key("run"), word, true, problems));
+            if change.run.is_empty() || !setting.secret || setting.file {
+                problems.add(path, "change needs a command in run, and a setting that is secret and not a file");
+            }
+        }
         if setting.secret && setting.default != Value::Null {
             let hint = "leave the default out: kk generates a password for each site";
             let message = format!("{} is a secret, and its default would be the same at all sites", setting.name);
@@ -249,25 +258,55 @@ fn migration(spec: &ApplicationSpec, migrate: &Migrate, problems: &mut Problems)
         }
         Some(_) => {}
     }
-    let Some(backup) = &migrate.backup else { return };
-    let path = path.key("backup");
-    match spec.stores.get(&backup.store) {
-        None => {
-            let known = spec.stores.keys().map(String::as_str);
-            let message = format!("there is no store {:?}", backup.store);
-            problems.push(Problem::new(path.key("store"), message).did_you_mean(&backup.store, known));
+    if let Some(backup) = &migrate.backup {
+        store_backup(spec, &path.key("backup"), backup, problems);
+        if migrate.back == Some(Back::Restore) && backup.restore.is_empty() {
+            problems.add(path.key("backup").key("restore"), "back: restore needs the command that restores the backup");
         }
-        Some(store) if store.data.is_none() => {
-            problems.add(path.key("store"), format!("the store {} has no data", backup.store));
-        }
-        Some(_) => {}
     }
+}
+
+fn store(spec: &ApplicationSpec, path: YamlPath, name: &str, problems: &mut Problems) {
+    let charts = spec.charts.iter().filter(|chart| chart.store.is_some()).map(|chart| chart.name.as_str());
+    let known = spec.stores.keys().map(String::as_str).chain(charts);
+    if !known.clone().any(|known| known == name) {
+        problems.push(Problem::new(path, format!("there is no store {name:?}")).did_you_mean(name, known));
+    } else if spec.stores.get(name).is_some_and(|store| store.data.is_none()) {
+        problems.add(path, format!("the store {name} has no data"));
+    }
+}
+
+fn store_backup(spec: &ApplicationSpec, path: &YamlPath, backup: &StoreBackup, problems: &mut Problems) {
+    store(spec, path.key("store"), &backup.store, problems);
     if backup.run.is_empty() {
         problems.add(path.key("run"), format!("{path} has no command"));
     }
-    if migrate.back == Some(Back::Restore) && backup.restore.is_empty() {
-        problems.add(path.key("restore"), "back: restore needs the command that restores the backup");
+}
+
+fn backups(spec: &ApplicationSpec, problems: &mut Problems) {
+    for (index, backup) in spec.backups.iter().enumerate() {
+        let path = YamlPath::of("spec.backups").index(index);
+        store_backup(spec, &path, backup, problems);
+        if backup.restore.is_empty() {
+            problems.add(path.key("restore"), "a backup needs the command that restores it");
+        }
+        if spec.store_backups().filter(|other| other.store == backup.store).count() > 1 {
+            problems.add(path.key("store"), format!("the store {} has more than one backup", backup.store));
+        }
     }
+}
+
+/// The same as [`validate`], and the mistakes that bundles of earlier releases may contain.
+pub fn validate_new(file: &ApplicationFile) -> Vec<Problem> {
+    let (spec, mut problems) = (&file.spec, Problems(validate(file)));
+    let listed = spec.backups.iter().enumerate().map(|(index, one)| (YamlPath::of("spec.backups").index(index), one));
+    let own = spec.migrate.iter().flat_map(|migrate| &migrate.backup);
+    for (path, backup) in own.map(|one| (YamlPath::of("spec.migrate.backup"), one)).chain(listed) {
+        for (key, command) in [("run", &backup.run), ("restore", &backup.restore)] {
+            command.iter().for_each(|word| text(spec, &path.key(key), word, true, &mut problems));
+        }
+    }
+    problems.0
 }
 
 fn charts(spec: &ApplicationSpec, problems: &mut Problems) {
@@ -278,12 +317,22 @@ fn charts(spec: &ApplicationSpec, problems: &mut Problems) {
             problems.add(path.key("name"), "a release of the application has the name \"stores\" already");
         }
         text(spec, &path.key("when"), &chart.when, true, problems);
+        if let Some(store) = &chart.store {
+            let path = path.key("store");
+            text(spec, &path.key("pod"), &store.pod, true, problems);
+            if store.pod.is_empty() || store.pod.starts_with('-') {
+                problems.add(path.key("pod"), "a chart that is a store needs the name of its pod");
+            }
+            if spec.stores.contains_key(&chart.name) {
+                problems.add(path, format!("a store has the name {:?} too", chart.name));
+            }
+        }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::{read, sample};
+    use super::super::{read_for_export as read, sample};
     use crate::yaml;
 
     /// What is said of the sample with this text in place of that one.
@@ -307,6 +356,8 @@ mod tests {
             told("      port: 5432\n", "      port: 5432\n      copies: 3\n").starts_with("db is a store, and each")
         );
         assert!(told("store: db", "store: bd").contains("there is no store \"bd\""));
+        assert_eq!(told("[psql, shop]", "[psql, \"{{ dbName }}\"]"), "{{ dbName }} names no setting");
+        assert!(told("[pg_dump, shop]", "[\"{{ dbPassword }}\"]").starts_with("dbPassword is a secret"));
         assert!(told("size: 8Gi", "size: much").contains("no size of a volume"));
         assert!(told("service: gateway", "service: nobody").contains("there is no service \"nobody\""));
         assert!(

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use crate::cli::{OutputFlag, OutputFormat};
-use crate::jobs::site::{ChangeOptions, ConfigFile, ConnectOptions, Intent};
+use crate::jobs::site::{ChangeOptions, ConfigFile, ConnectOptions, Intent, PlanFile};
 use crate::run::StopSignal;
 use crate::ui;
 
@@ -70,7 +70,7 @@ pub struct ClusterChangeFlags {
 impl ChangeFlags {
     pub fn into_change(self) -> ChangeOptions {
         let intent = match (self.plan, self.save_plan, self.dry_run) {
-            (Some(approved), _, _) => Intent::RunSaved(approved),
+            (Some(approved), _, _) => Intent::RunSaved(PlanFile::new(approved)),
             (None, Some(path), _) => Intent::Save(path),
             (None, None, true) => Intent::Show,
             (None, None, false) => Intent::Run,

@@ -37,6 +37,8 @@ pub struct Args {
     #[arg(long)]
     qr: bool,
     #[command(flatten)]
+    hosts: super::hosts::HostFlags,
+    #[command(flatten)]
     output: OutputFlag,
 }
 
@@ -56,8 +58,9 @@ pub fn run(args: Args) -> Result<(), JobError> {
     };
     let context = Context::new(args.output.output)?;
     let (application, passphrase) = (args.application, args.passphrase.source());
-    let options = receipt::ReceiptOptions { cluster, application, key: args.key, passphrase };
-    let told = receipt::run(&options, &context.events)?;
+    let options =
+        receipt::ReceiptOptions { cluster, application, key: args.key, passphrase, connect: args.hosts.into_options() };
+    let told = context.runtime.block_on(receipt::run(&options, &context.events))?;
     if context.json() {
         return ui::print_json(&told);
     }

@@ -2,6 +2,7 @@
 //! line, so that a team's files load as they are; what `kk` adds are further fields.
 
 mod addons;
+mod backups;
 mod calico;
 mod choices;
 mod defaults;
@@ -38,6 +39,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 pub use addons::*;
+pub use backups::*;
 pub use calico::*;
 pub use choices::*;
 pub use defaults::{filled, resolve};
@@ -129,4 +131,6 @@ pub struct ClusterSpec {
     pub artifact: BundleRequirements,
     /// Approval of changes to applications by a second person. (kk)
     pub approval: Approval,
+    /// Backups of applications outside their nodes. (kk)
+    pub backups: Backups,
 }

@@ -18,7 +18,7 @@ pub struct BundleRequirements {
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct Approval {
-    /// Public keys, as lines such as `ssh-ed25519 AAAA… head of operations`. `kk app deploy` and `kk app remove` then run only a saved plan
+    /// Public keys, as lines such as `ssh-ed25519 AAAA… head of operations`. `kk app deploy`, `restore` and `remove` then run only a saved plan
     /// that one of these keys has signed. Going back needs no approval.
     pub keys: Vec<String>,
 }

@@ -13,6 +13,7 @@ use tokio::process::Child;
 
 use super::frame::{after_marker, frame};
 use super::machine::{KEPT_STDERR, LARGEST_STDERR, LARGEST_STDOUT, log_call, log_script};
+use super::stream::{READ_SCRIPT, WAITING, chunks_of, drain, script_line};
 use super::{Machine, MachineError, Script, ScriptOutput};
 use crate::digest::{Digest, Hasher};
 use crate::disk::{self, FileAccess};
@@ -49,9 +50,9 @@ impl LocalShell {
         Self { name: name.into(), shell: vec!["/bin/sh".into(), "-s".into()], address: None }
     }
 
-    fn spawn(&self) -> Result<Child, MachineError> {
+    fn spawn(&self, shell: &[String]) -> Result<Child, MachineError> {
         let (program, arguments) =
-            self.shell.split_first().ok_or_else(|| self.failure("no shell is named for this machine"))?;
+            shell.split_first().ok_or_else(|| self.failure("no shell is named for this machine"))?;
         let kept = ENVIRONMENT.iter().filter_map(|name| Some((name, std::env::var_os(name)?)));
         tokio::process::Command::new(program)
             .args(arguments)
@@ -67,7 +68,7 @@ impl LocalShell {
     }
 
     async fn script(&self, script: &Script) -> Result<ScriptOutput, MachineError> {
-        let child = self.spawn()?;
+        let child = self.spawn(&self.shell)?;
         let text = frame(script.expose(), MARKER);
         let ended = tokio::time::timeout(script.timeout, bounded(child, text.as_bytes()))
             .await
@@ -94,6 +95,56 @@ impl LocalShell {
         })
     }
 
+    async fn streamed(
+        &self,
+        script: &Script,
+        input: Option<Box<dyn Read + Send>>,
+        mut output: Box<dyn Write + Send>,
+    ) -> Result<ScriptOutput, MachineError> {
+        let failed = |source| MachineError::Stream { host: self.name.clone(), source };
+        let (has_input, reader) = (input.is_some(), ["/bin/sh", "-c", READ_SCRIPT].map(str::to_owned));
+        let mut child = self.spawn(if has_input { &reader } else { &self.shell })?;
+        let mut chunks = match input {
+            Some(source) => chunks_of(script_line(script.expose(), MARKER), source),
+            None => chunks_of(frame(script.expose(), MARKER).into_bytes(), Box::new(std::io::empty())),
+        };
+        let (mut stdin, stdout, stderr) = (child.stdin.take(), child.stdout.take(), child.stderr.take());
+        let feed = async {
+            while let (Some(chunk), Some(pipe)) = (chunks.recv().await, &mut stdin) {
+                // A script that reads no more says why in its exit status.
+                if pipe.write_all(&chunk?).await.is_err() {
+                    break;
+                }
+            }
+            // A framed script is ended when its input closes.
+            stdin.take_if(|_| has_input);
+            Ok(())
+        };
+        let (taker, taken) = tokio::sync::mpsc::channel(WAITING);
+        let writer = tokio::task::spawn_blocking(move || drain(taken, MARKER, |bytes| output.write_all(bytes)));
+        let pass = async move {
+            let Some(mut stdout) = stdout else { return Ok(()) };
+            loop {
+                let mut chunk = bytes::BytesMut::with_capacity(64 << 10);
+                if stdout.read_buf(&mut chunk).await? == 0 {
+                    return Ok(());
+                }
+                taker.send(chunk.freeze()).await.map_err(|_| std::io::Error::from(ErrorKind::BrokenPipe))?;
+            }
+        };
+        let mut said = Vec::new();
+        let all = async { tokio::try_join!(feed, pass, fill(stderr, &mut said, LARGEST_STDERR), child.wait()) };
+        let ended = tokio::time::timeout(script.timeout, all).await;
+        writer.await.map_err(std::io::Error::other).flatten().map_err(failed)?;
+        let ended = ended.map_err(|_| MachineError::Timeout { host: self.name.clone(), after: script.timeout })?;
+        let said = after_marker(&said, MARKER).unwrap_or(&said);
+        Ok(ScriptOutput {
+            status: ended.map_err(failed)?.3.code().unwrap_or(255),
+            stdout: String::new(),
+            stderr: String::from_utf8_lossy(&said[said.len().saturating_sub(KEPT_STDERR)..]).into_owned(),
+        })
+    }
+
     fn lost(&self, error: &std::io::Error) -> MachineError {
         MachineError::Lost { host: self.name.clone(), reason: error.to_string() }
     }
@@ -116,6 +167,20 @@ impl Machine for LocalShell {
         Box::pin(async move {
             let begun = Instant::now();
             let outcome = self.script(script).await;
+            log_script(&self.name, begun, &outcome);
+            outcome
+        })
+    }
+
+    fn stream<'a>(
+        &'a self,
+        script: &'a Script,
+        input: Option<Box<dyn Read + Send>>,
+        output: Box<dyn Write + Send>,
+    ) -> BoxFuture<'a, Result<ScriptOutput, MachineError>> {
+        Box::pin(async move {
+            let begun = Instant::now();
+            let outcome = self.streamed(script, input, output).await;
             log_script(&self.name, begun, &outcome);
             outcome
         })
@@ -261,6 +326,21 @@ mod tests {
         let output = host.run(&Script::new("yes | head -c 200000 >&2; echo end >&2", Duration::from_secs(60))).await;
         let output = output.unwrap();
         assert!(output.stderr.len() <= 64 << 10 && output.stderr.ends_with("y\nend\n"));
+    }
+
+    #[tokio::test]
+    async fn streams_are_not_limited_and_a_failing_source_is_an_error() {
+        let (host, output) = (LocalShell::new("node1"), crate::host::Shared::new(Vec::new()));
+        let script = |text: &str| Script::new(text, Duration::from_secs(120));
+        let input = Box::new(std::io::repeat(b'\n').take(5 << 20));
+        let ended = host.stream(&script("cat; echo said >&2; exit 3"), Some(input), Box::new(output.clone())).await;
+        let ended = ended.unwrap();
+        assert_eq!((ended.status, ended.stderr.as_str(), output.lock().len()), (3, "said\n", 5 << 20));
+        host.stream(&script("printf abc"), None, Box::new(output.clone())).await.unwrap();
+        assert!(output.lock().ends_with(b"\nabc"));
+        let directory = Box::new(std::fs::File::open("/").unwrap());
+        let failed = host.stream(&script("cat"), Some(directory), Box::new(std::io::sink())).await;
+        assert!(matches!(failed, Err(MachineError::Stream { .. })), "{failed:?}");
     }
 
     #[tokio::test]

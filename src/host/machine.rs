@@ -44,6 +44,18 @@ pub trait Machine: Send + Sync {
     /// script's own standard input is empty, its locale is C.
     fn run<'a>(&'a self, script: &'a Script) -> BoxFuture<'a, Result<ScriptOutput, MachineError>>;
 
+    /// Runs a script as root, and writes its standard output to `output` as it arrives. The script reads `input`, if there is one; it
+    /// is then ended by the end of its input alone, and not by a lost connection.
+    fn stream<'a>(
+        &'a self,
+        _script: &'a Script,
+        _input: Option<Box<dyn Read + Send>>,
+        _output: Box<dyn Write + Send>,
+    ) -> BoxFuture<'a, Result<ScriptOutput, MachineError>> {
+        let (host, source) = (self.name().to_owned(), std::io::ErrorKind::Unsupported.into());
+        Box::pin(async { Err(MachineError::Stream { host, source }) })
+    }
+
     /// Writes `source` to `path` (root's, mode 0600) on the host, whatever was there before. Fails unless exactly
     /// `size` bytes arrived.
     fn upload<'a>(
@@ -181,6 +193,13 @@ pub enum MachineError {
     Download { host: String, path: String, reason: String },
     #[error("{host}: {message}")]
     Output { host: String, message: String },
+    /// The source or the destination on this machine failed.
+    #[error("{host}: the transfer failed")]
+    Stream {
+        host: String,
+        #[source]
+        source: std::io::Error,
+    },
 }
 
 impl MachineError {

@@ -13,6 +13,7 @@ pub mod relay;
 pub mod shown;
 pub mod ssh;
 pub mod step;
+mod stream;
 
 pub use facts::{Clearing, Facts};
 pub use machine::{Machine, MachineError, PROXIES, PortStream, Script, ScriptOutput};
@@ -22,3 +23,4 @@ pub use quote::{
     unit_word, yaml_scalar,
 };
 pub use step::Step;
+pub use stream::Shared;

@@ -127,6 +127,7 @@ pub fn system(cluster: &Cluster, host: &Host, all: bool) -> Step {
         |marker: &str| Part::Block(FileBlock { path: "/etc/hosts".into(), marker: marker.into(), content: "".into() });
     let mut parts = vec![block("endpoint"), block("hosts"), kubekey::forgotten()];
     parts.extend(service_route::gone(cluster));
+    parts.extend(super::application::schedule::remove(None));
     parts.extend(absent(&leaves(ConcernHosts::Every, |concern| concern.leaves.paths)));
     parts.push(name_before());
     parts.extend([os::forgotten(), units_forgotten()]);

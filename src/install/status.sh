@@ -45,7 +45,7 @@ kk_releases() {
     -o 'jsonpath={range .items[*]}{.metadata.labels.name}{"\t"}{.metadata.labels.version}{"\t"}{.metadata.labels.status}{"\n"}{end}' 2>/dev/null) || return 0
   printf '%s\n' "$kk_list" | head -n 10000 | awk -F'\t' '
     NF == 3 && $2 + 0 > newest[$1] + 0 { newest[$1] = $2; state[$1] = $3 }
-    END { for (name in newest) printf "addons\t%s\t%s\t%s, revision %d\n", state[name] == "deployed" ? "well" : "unwell", name, state[name], newest[name] }' |
+    END { for (name in newest) if (state[name] != "uninstalled") printf "addons\t%s\t%s\t%s, revision %d\n", state[name] == "deployed" ? "well" : "unwell", name, state[name], newest[name] }' |
     sort
 }
 kk_nodes() {

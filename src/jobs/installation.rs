@@ -139,18 +139,7 @@ impl OpenedInstallation {
             true => this_machine(&cluster, site, lock, &options.change, events),
             false => claimed(extent, &cluster, (site, lock), whose, options, events).await?,
         };
-        Ok(Installation {
-            command,
-            about: String::new(),
-            extent,
-            cluster,
-            connected,
-            bundle_paths,
-            bundle,
-            live: None,
-            approval,
-            lacking,
-        })
+        Ok(Installation { command, extent, cluster, connected, bundle_paths, bundle, live: None, approval, lacking })
     }
 }
 
@@ -182,8 +171,6 @@ async fn claimed(
 /// An installation that is yet to be planned: the bundle is proven, the hosts were looked at.
 pub(super) struct Installation {
     command: Command,
-    /// What the command is about, for the journal.
-    pub about: String,
     extent: InstallExtent,
     pub cluster: Cluster,
     pub connected: Connected,
@@ -320,7 +307,7 @@ impl Installation {
 
     async fn run(&mut self, plan: &Plan) -> Result<RunSummary, JobError> {
         let supplies = supplies(&self.bundle, &self.connected);
-        let run = self.connected.run(self.command.about(&self.about)).with(supplies).execute(plan).await?;
+        let run = self.connected.run(self.command).with(supplies).execute(plan).await?;
         self.connected.left_out.add_failed(&run.left_out);
         Ok(run)
     }
@@ -328,46 +315,49 @@ impl Installation {
     /// Shows the plan and stops there, or asks and runs it. The text of what stands after a run is the caller's to add.
     pub async fn carry_out(
         &mut self,
-        plan: Plan,
-        question: &str,
-        change: &ChangeOptions,
-    ) -> Result<InstallationOutcome, JobError> {
-        self.carry_out_about(plan, "", question, change).await
-    }
-
-    /// As [`Self::carry_out`]; the plan that is shown begins with the lines `about`, for the person who approves it.
-    pub async fn carry_out_about(
-        &mut self,
         mut plan: Plan,
-        about: &str,
         question: &str,
         change: &ChangeOptions,
     ) -> Result<InstallationOutcome, JobError> {
-        plan.without(&self.connected.left_out.names());
-        reach::refuse_silent(&plan, self.cluster.is_of_kubeconfig()).await?;
-        self.refuse_lacking(&plan).await?;
-        let looking = self.would_change(&plan);
-        let changes = async {
-            let mut preview = looking.await?;
-            if !about.is_empty() {
-                preview.text = format!("{about}\n{}", preview.text);
-            }
-            Ok(preview)
-        };
-        let digest = Some(self.bundle.digest());
-        // `kk plan` makes plans for both.
-        let planned = if self.command == Command::Apply { Command::CreateCluster } else { self.command };
-        if let Some(text) = change.shown(planned, &self.cluster, &[&plan], digest, changes).await? {
+        if let Some(text) = self.approve(&mut plan, ("", ""), question, change).await? {
             return Ok(InstallationOutcome { run: None, text, left_out: self.connected.left_out.reasons() });
         }
-        change.agree(question)?;
-        self.accept()?;
         let run = self.run(&plan).await?;
         if self.extent == InstallExtent::Cluster && self.command != Command::AddonApply {
             // A part of an installation is no delivery that a receipt could attest.
             self.delivered(DeliveryState::Installed)?;
         }
         Ok(InstallationOutcome { run: Some(run), text: String::new(), left_out: self.connected.left_out.reasons() })
+    }
+
+    /// Returns the plan's text if it is only to be shown, and `None` once it may run. The text begins with `about`: in English, and in
+    /// the operator's language.
+    pub async fn approve(
+        &mut self,
+        plan: &mut Plan,
+        about: (&str, &str),
+        question: &str,
+        change: &ChangeOptions,
+    ) -> Result<Option<String>, JobError> {
+        plan.without(&self.connected.left_out.names());
+        reach::refuse_silent(plan, self.cluster.is_of_kubeconfig()).await?;
+        self.refuse_lacking(plan).await?;
+        let changes = async {
+            let mut preview = self.would_change(plan).await?;
+            if !about.0.is_empty() {
+                (preview.text, preview.spoken) =
+                    (format!("{}\n{}", about.0, preview.text), format!("{}\n{}", about.1, preview.spoken));
+            }
+            Ok(preview)
+        };
+        // `kk plan` makes plans for both.
+        let planned = if self.command == Command::Apply { Command::CreateCluster } else { self.command };
+        let shown = change.shown(planned, &self.cluster, &[plan], Some(self.bundle.digest()), changes).await?;
+        if shown.is_none() {
+            change.agree(question)?;
+            self.accept()?;
+        }
+        Ok(shown)
     }
 }
 
@@ -401,7 +391,9 @@ fn keep_used(plan: &Plan, inventory: &Inventory, lacking: &mut Vec<ExpectedConte
                 used.extend(sources.map(|source| source.sha256));
             }
             Task::Operator(OperatorWork::PushImages(_)) => used.extend(delta_content::blobs(inventory, lacking)),
-            Task::Operator(OperatorWork::KeepFile { .. } | OperatorWork::ManageRegistry(_)) => {}
+            Task::Operator(
+                OperatorWork::KeepFile { .. } | OperatorWork::ManageRegistry(_) | OperatorWork::Application(_),
+            ) => {}
         }
     }
     lacking.retain(|content| used.contains(&content.sha256));

@@ -7,12 +7,15 @@ use std::time::Duration;
 use futures::StreamExt;
 use time::OffsetDateTime;
 
+use super::app::list;
+use super::app::reached::Api;
 use super::certs::site_certificates;
 use super::site::{ConnectOptions, Hosts, Site, drift, reason};
 use super::{JobError, Kind, files};
 use crate::cluster::{Cluster, Host};
 use crate::event::{Events, phase};
 use crate::host::{MachineError, Script, shown};
+use crate::install::release::{HelmHome, Tools};
 use crate::install::status::{Symptom, parse, script};
 use crate::install::{monitoring, registry};
 use crate::plan::expiry::{self, Expiry};
@@ -92,7 +95,9 @@ pub async fn look_closely(
     }
     let registry = ConcernStatus { name: "registry", lines: ports.into_iter().map(|port| port.line).collect() };
     let pages = ConcernStatus { name: "monitoring", lines: pages_lines(cluster, sessions).await };
-    (status::status(&cluster.name, &hosts, &nodes, vec![registry, pages], drift, &expiry), expiry)
+    let api = Api { cluster, hosts: sessions, tools: &Tools::on_control_plane(HelmHome::Applications) };
+    let applications = ConcernStatus { name: "applications", lines: list::status(api).await };
+    (status::status(&cluster.name, &hosts, &nodes, vec![registry, pages, applications], drift, &expiry), expiry)
 }
 
 async fn look_around(cluster: &Cluster, host: &Host, sessions: &Hosts, why: Option<String>) -> status::HostStatus {

@@ -5,7 +5,7 @@ use std::sync::OnceLock;
 
 use serde::Deserialize;
 
-use super::Language;
+use super::{Language, message_in};
 
 const TEXT: &str = include_str!("../../manifests/text/zh.yaml");
 
@@ -82,7 +82,7 @@ pub fn phase(name: &str, title: &str) -> String {
 
 /// The same in this language.
 pub fn phase_in(language: Language, name: &str, title: &str) -> String {
-    texts_in(language).and_then(|catalogue| named(&catalogue.phases, name)).unwrap_or_else(|| title.to_owned())
+    title_in(language, title, |catalogue| named(&catalogue.phases, name))
 }
 
 /// The same for a step on a host.
@@ -92,7 +92,13 @@ pub fn step(id: &str, title: &str) -> String {
 
 /// The same in this language.
 pub fn step_in(language: Language, id: &str, title: &str) -> String {
-    texts_in(language).and_then(|catalogue| named(&catalogue.steps, id)).unwrap_or_else(|| title.to_owned())
+    title_in(language, title, |catalogue| named(&catalogue.steps, id))
+}
+
+/// A title's own translation comes first: stages of different commands share names, such as `backup`.
+fn title_in(language: Language, title: &str, by_name: impl FnOnce(&HelpTexts) -> Option<String>) -> String {
+    let translated = message_in(language, title).into_owned();
+    texts_in(language).filter(|_| translated == title).and_then(by_name).unwrap_or(translated)
 }
 
 /// The catalogue of a language. It is read once, and never for English.

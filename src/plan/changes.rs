@@ -124,6 +124,10 @@ fn operators(work: &OperatorWork, found: Option<&OperatorFinding>) -> Option<Ste
             let title = format!("{} ({})", work.task.names().1, work.registry.host);
             StepChange { id: None, title, parts: parts.collect() }
         }
+        OperatorWork::Application(action) if !action.changes => return None,
+        OperatorWork::Application(action) => {
+            StepChange { id: Some(action.id.clone()), title: action.title.clone(), parts: Vec::new() }
+        }
         OperatorWork::KeepFile { path, .. } => {
             StepChange { id: None, title: format!("Write {}", path.display()), parts: Vec::new() }
         }

@@ -43,7 +43,7 @@ pub use create::{create, init_os, init_registry};
 pub use etcd::{restore_etcd, snapshot_etcd};
 pub use leave::leave;
 pub use moved::moved;
-pub use operator::{ManageRegistry, OperatorWork, PushImages, RegistryTask};
+pub use operator::{ApplicationAction, ManageRegistry, OperatorWork, PushImages, RegistryTask};
 pub use preview::Preview;
 pub use release::{addons, on_control_plane, release};
 pub use remove::{remove, remove_registry};

@@ -18,6 +18,21 @@ pub enum OperatorWork {
     ManageRegistry(Box<ManageRegistry>),
     /// Keeps a file beside the cluster file, such as the kubeconfig; mode 0600.
     KeepFile { path: PathBuf, content: SecretString },
+    /// One action of a change of an application.
+    Application(ApplicationAction),
+}
+
+/// An action of a [`crate::ledger::Plan`], as it is shown and approved.
+#[derive(Clone, Debug)]
+pub struct ApplicationAction {
+    /// Its position in that plan.
+    pub index: usize,
+    pub id: String,
+    pub title: String,
+    /// What it acts on, including digests: a saved plan is compared by this too.
+    pub subject: String,
+    /// False where the whole plan only checks.
+    pub changes: bool,
 }
 
 /// Images that must be in the registry.

@@ -3,9 +3,9 @@
 use std::borrow::Cow;
 use std::fmt::Write as _;
 
-use super::Plan;
 use super::changes::{PartChange, StageChange, StepChange, changes};
 use super::survey::Survey;
+use super::{OperatorWork, Plan, Task};
 use crate::language::{Language, catalogue, message_in};
 
 /// What plans that are run one after the other would change: as text, and stage by stage.
@@ -56,7 +56,11 @@ fn append(text: &mut String, heading: &str, next: &str) {
 fn headline(language: Language, plan: &Plan, survey: &Survey) -> String {
     let (cluster, stages, hosts) = (&plan.cluster, plan.stages.len(), plan.hosts().len());
     let steps: usize = plan.tasks().map(|task| task.steps().len()).sum();
-    let (all, differing) = survey.count();
+    let actions = plan.tasks().filter_map(|task| match task {
+        Task::Operator(OperatorWork::Application(action)) => Some(usize::from(action.changes)),
+        Task::Operator(_) | Task::Host { .. } => None,
+    });
+    let (all, differing) = actions.fold(survey.count(), |(all, differing), changes| (all + 1, differing + changes));
     match language {
         Language::English => format!(
             "Plan for cluster {cluster}: {stages} stages, {steps} steps on {hosts} hosts; {differing} of {all} parts would change\n"
@@ -79,6 +83,9 @@ fn render_stage(text: &mut String, stage: &StageChange, language: Language) {
     let title = catalogue::phase_in(language, &stage.name, &stage.title);
     let _ = writeln!(text, "\n{}. {title} [{}]{notes}", stage.number, stage.name);
     for work in &stage.work {
+        if matches!(work.steps.as_slice(), [step] if work.hosts.is_empty() && step.title == stage.title) {
+            continue;
+        }
         let who = match work.hosts.as_slice() {
             [] => message_in(language, "this machine"),
             hosts => Cow::Owned(hosts.join(", ")),

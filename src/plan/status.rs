@@ -20,7 +20,7 @@ pub struct ClusterStatus {
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ConcernStatus {
-    /// `hosts`, `nodes`, `control-plane`, `endpoint`, `etcd`, `registry`, `monitoring`, `addons`, `certificates`, `services`,
+    /// `hosts`, `nodes`, `control-plane`, `endpoint`, `etcd`, `registry`, `monitoring`, `applications`, `addons`, `certificates`, `services`,
     /// `disk`, `drift`.
     pub name: &'static str,
     pub lines: Vec<StatusLine>,

@@ -10,8 +10,10 @@ pub enum Command {
     AddonRemove,
     AddonRollback,
     Adopt,
+    AppBackup,
     AppDeploy,
     AppRemove,
+    AppRestore,
     AppRollback,
     Apply,
     ArtifactImport,
@@ -38,14 +40,16 @@ pub enum Command {
 
 impl Command {
     /// All of them.
-    pub const ALL: [Self; 29] = [
+    pub const ALL: [Self; 31] = [
         Self::AddNodes,
         Self::AddonApply,
         Self::AddonRemove,
         Self::AddonRollback,
         Self::Adopt,
+        Self::AppBackup,
         Self::AppDeploy,
         Self::AppRemove,
+        Self::AppRestore,
         Self::AppRollback,
         Self::Apply,
         Self::ArtifactImport,
@@ -78,6 +82,8 @@ impl Command {
             Self::AddonRemove => "addon remove",
             Self::AddonRollback => "addon rollback",
             Self::Adopt => "adopt",
+            Self::AppBackup => "app backup",
+            Self::AppRestore => "app restore",
             Self::AppDeploy => "app deploy",
             Self::AppRemove => "app remove",
             Self::AppRollback => "app rollback",
@@ -110,6 +116,7 @@ impl Command {
     pub fn runs_during_rotation(self) -> bool {
         match self {
             Self::CertsRotateCa
+            | Self::AppBackup
             | Self::EtcdBackup
             | Self::RegistryBackup
             // What a host that is gone for good needs, so that the rotation can go on.
@@ -127,6 +134,7 @@ impl Command {
             | Self::Adopt
             | Self::AppDeploy
             | Self::AppRemove
+            | Self::AppRestore
             | Self::AppRollback
             | Self::Apply
             | Self::CertsRenew

@@ -159,6 +159,7 @@ fn machine_hints(error: &MachineError) -> Vec<String> {
         MachineError::Elsewhere { .. }
         | MachineError::Upload { .. }
         | MachineError::Download { .. }
+        | MachineError::Stream { .. }
         | MachineError::Output { .. } => Vec::new(),
     }
 }

@@ -39,6 +39,7 @@ impl Executor {
         let schedule = Schedule::new(plan).map_err(|message| RunError::Plan { message })?;
         self.refuse_unconnected(plan)?;
         let whole = match plan.hosts().len() {
+            0 => "Run the plan".to_owned(),
             1 => "Work on 1 host".to_owned(),
             count => format!("Work on {count} hosts"),
         };
@@ -210,6 +211,7 @@ impl Executor {
                 let (name, title) = work.task.names();
                 (format!("{stage}/{name}"), title.to_owned())
             }
+            OperatorWork::Application(action) => (action.id.clone(), action.title.clone()),
             OperatorWork::KeepFile { path, .. } => (format!("{stage}/keep-file"), format!("Keep {}", path.display())),
         };
         let host = OPERATOR.to_owned();

@@ -36,7 +36,9 @@ pub use executor::{ConcurrencyLimits, Executor};
 pub use journal::Journal;
 pub use lease::{LeaseConflicts, Leases};
 pub use lock::{SiteLock, SiteLockError, who};
-pub use operator::{Operator, OperatorActions, OperatorError, RegistryFunction, RegistryWork};
+pub use operator::{
+    ActionFunction, ApplicationOperator, Operator, OperatorActions, OperatorError, RegistryFunction, RegistryWork,
+};
 pub use skipped_hosts::SkipPolicy;
 pub use stop::StopSignal;
 pub use survey::survey;

@@ -35,6 +35,8 @@ pub enum OperatorError {
         #[source]
         source: Box<dyn Error + Send + Sync>,
     },
+    #[error("{reason}")]
+    Application { reason: String },
     #[error("cannot push the images to {registry}")]
     Push {
         registry: String,
@@ -85,11 +87,26 @@ impl OperatorActions for Operator {
                         .await
                         .map_err(|source| OperatorError::Manage { task, registry, source })
                 }
+                OperatorWork::Application(action) => Err(OperatorError::Application { reason: action.title.clone() }),
                 OperatorWork::KeepFile { path, content } => keep_file(path, content)
                     .map(usize::from)
                     .map_err(|source| OperatorError::File { path: path.clone(), source }),
             }
         })
+    }
+}
+
+/// Carries out the action at an index of an application's plan, and returns whether it changed anything.
+pub type ActionFunction = Box<dyn Fn(usize) -> BoxFuture<'static, Result<bool, String>> + Send + Sync>;
+
+/// An [`Operator`] that also changes an application.
+pub struct ApplicationOperator(pub Operator, pub ActionFunction);
+
+impl OperatorActions for ApplicationOperator {
+    fn perform<'a>(&'a self, work: &'a OperatorWork, events: Events) -> BoxFuture<'a, Result<usize, OperatorError>> {
+        let OperatorWork::Application(action) = work else { return self.0.perform(work, events) };
+        let done = (self.1)(action.index);
+        Box::pin(async { done.await.map(usize::from).map_err(|reason| OperatorError::Application { reason }) })
     }
 }
 

@@ -1,9 +1,12 @@
 //! Applications of a cluster, and the versions that they had.
 
 use super::table;
+use crate::jobs::app::backups::BackupRow;
 use crate::jobs::app::history;
 use crate::jobs::app::list::{AppRow, AppState};
 use crate::language::word;
+use crate::ledger::{Goal, Purpose};
+use crate::{printable, quantity};
 
 /// One line for each application.
 pub fn applications(rows: &[AppRow]) -> String {
@@ -32,11 +35,48 @@ pub fn applications(rows: &[AppRow]) -> String {
     table(&["application", "version", "since", "state", "address"], lines).trim_end().to_owned()
 }
 
-/// One line for each version of an application.
+/// One line for each attempt to change an application.
 pub fn versions(rows: &[history::RevisionRow]) -> String {
     let lines = rows.iter().map(|row| {
-        let back = word(if row.has_way_back { "yes" } else { "no" }).into_owned();
-        [row.revision.to_string(), row.version.clone(), row.made.clone(), row.status.clone(), back]
+        let action = match row.action {
+            Goal::Deploy => "deploy",
+            Goal::Rollback | Goal::Resume => "rollback",
+            Goal::Restore | Goal::RestoreData => "restore",
+            Goal::Backup | Goal::DeleteBackup => "backup",
+            Goal::Remove | Goal::RemoveData => "remove",
+        };
+        let unfinished = row.status == "failed" || row.status.starts_with("pending-");
+        let state = if unfinished && !row.step.is_empty() {
+            format!("{} ({})", row.status, row.step)
+        } else {
+            row.status.to_owned()
+        };
+        let back = if row.has_way_back { word("yes").into_owned() } else { String::new() };
+        [row.revision.to_string(), word(action).into_owned(), row.version.clone(), row.made.clone(), state, back]
     });
-    table(&["revision", "version", "since", "state", "can be rolled back"], lines).trim_end().to_owned()
+    table(&["revision", "action", "version", "since", "state", "can be rolled back"], lines).trim_end().to_owned()
+}
+
+/// One line for each backup.
+pub fn application_backups(rows: &[BackupRow]) -> String {
+    let lines = rows.iter().map(|row| {
+        let kind = match row.purpose {
+            Purpose::PreUpgrade => "before upgrade",
+            Purpose::SafetyCopy => "safety copy",
+            Purpose::Manual => "manual",
+            Purpose::Archive if row.found == Some(false) => "MISSING",
+            Purpose::Archive => "external",
+        };
+        let (version, size) =
+            (row.version.clone().unwrap_or_default(), row.size.map(quantity::bytes).unwrap_or_default());
+        [
+            row.id.clone(),
+            word(kind).into_owned(),
+            version,
+            size,
+            printable::message(&row.covers.join(", ")),
+            row.location.clone(),
+        ]
+    });
+    table(&["id", "kind", "version", "size", "contains", "location"], lines).trim_end().to_owned()
 }

@@ -35,7 +35,7 @@ use std::io::{IsTerminal, Write};
 use std::sync::Arc;
 
 pub use addon::{addons, catalogue};
-pub use application::{applications, versions};
+pub use application::{application_backups, applications, versions};
 pub use artifact::{contents, converted, forecast, images, pushed, serving, sufficiency};
 pub use cache::cache;
 pub use changes::changes;

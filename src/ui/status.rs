@@ -9,7 +9,7 @@ use crate::say;
 fn state(concern: &str, healthy: bool) -> &'static str {
     match (healthy, concern) {
         (true, _) => "healthy",
-        (false, "nodes" | "addons" | "certificates" | "disk" | "drift") => "DEGRADED",
+        (false, "nodes" | "applications" | "addons" | "certificates" | "disk" | "drift") => "DEGRADED",
         (false, _) => "DOWN",
     }
 }

@@ -1,14 +1,10 @@
 //! Hosts that answer with hostile texts: what `kk` has other hosts run does not depend on them.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::Duration;
 
-use kk::application::{PageCheck, StoreBackup};
 use kk::host::facts;
 use kk::host::lease::{self, Lease, LeaseAction, LeaseHolder};
-use kk::install::application::{AtSite, ChangeDirection, PendingChange, VersionRecord};
 use kk::install::etcd::{self, membership};
-use kk::install::release::{HelmHome, Tools};
 use kk::install::{drain, upgrade_facts};
 use kk::plan::upgrade::{KubernetesRelease, RunningVersions, hops};
 use serde_json::{Value, json};
@@ -157,34 +153,6 @@ fn releases_come_from_the_bundle_whatever_hosts_run() {
 }
 
 /// The record of an application comes from the cluster, and steers what is run when the application is rolled back.
-#[test]
-fn what_a_cluster_says_of_an_application_is_only_data() {
-    let (mut known, mut all) = (BTreeSet::new(), Vec::new());
-    let tools = Tools::on_control_plane(HelmHome::Applications);
-    let (site, time) = (AtSite { name: "shop", tools: &tools }, Duration::from_secs(9));
-    for text in hostile() {
-        let commands = vec![text.clone(), "-c".into()];
-        let backup = StoreBackup { store: text.clone(), run: commands.clone(), restore: commands, size: text.clone() };
-        let check = PageCheck { service: text.clone(), path: text.clone(), within: text.clone() };
-        let mut record = VersionRecord { product: text.clone(), secret: text.clone(), ..VersionRecord::default() };
-        record.application.version = text.clone();
-        let change = PendingChange { way: ChangeDirection::Back, record, with_data: true };
-        let steps = [
-            site.knows_secrets(&text, "{}".into()),
-            site.begun(&change),
-            site.backed_up(&backup, &text, &text, time),
-            site.restored(&backup, &text, time),
-            site.ran(&text, &text, json!({ "metadata": {} }), time),
-            site.answers(&check, 80),
-            site.ended(ChangeDirection::Forward, &[&text], &[&text], &text),
-        ]
-        .map(|step| (String::new(), step));
-        all.extend(scripts_of(&steps, &mut known));
-    }
-    assert!(all.len() > 40, "{}", all.len());
-    run(&all);
-}
-
 #[test]
 fn the_holder_of_a_lease_is_only_a_name() {
     let (mut known, mut all) = (BTreeSet::new(), Vec::new());

@@ -7,12 +7,13 @@ use crate::cli::hosts::ChangeFlags;
 use crate::jobs::JobError;
 use crate::jobs::app::{AppOutcome, deploy};
 use crate::jobs::installation;
+use crate::ledger::plan::DeployOptions;
 use crate::run::Command;
 use crate::ui;
 
 /// Bring an application to the version of a bundle
 ///
-/// Backs up and migrates its data, then upgrades all services. If a part fails, kk goes back to the version before, with
+/// Backs up and migrates its data, then upgrades all services. If a step fails, kk rolls back to the previous version, with
 /// its data. Safe to run again: it continues an interrupted change, and changes nothing if all is as it should be.
 #[derive(clap::Args, Debug)]
 pub struct Args {
@@ -26,6 +27,12 @@ pub struct Args {
     /// Accept a bundle with a lower delivery number than this site has accepted before
     #[arg(long)]
     pub allow_downgrade: bool,
+    /// Take no backup before the change, such as when the store does not start; a migration may then have no rollback
+    #[arg(long)]
+    pub skip_backup: bool,
+    /// The store already has the new value of this secret setting; may be repeated
+    #[arg(long, value_name = "SETTING")]
+    pub secret_applied: Vec<String>,
     #[command(flatten)]
     pub change: ChangeFlags,
 }
@@ -50,8 +57,13 @@ pub fn run(args: Args) -> Result<(), JobError> {
         install,
         name: args.site.name,
         settings: args.site.settings,
+        allowed: DeployOptions {
+            allow_downgrade: args.allow_downgrade,
+            skip_backup: args.skip_backup,
+            applied_secrets: args.secret_applied,
+        },
     };
-    let outcome = context.runtime.block_on(deploy::run(options, context.events.clone()))?;
+    let outcome = context.runtime.block_on(deploy::run(&options, None, context.events.clone()))?;
     tell(&context, Command::AppDeploy, &outcome)
 }
 

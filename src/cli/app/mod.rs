@@ -1,5 +1,6 @@
 //! `kk app …`
 
+mod backup;
 mod config;
 mod deploy;
 mod registry;
@@ -15,7 +16,7 @@ use crate::ui;
 use deploy::tell;
 use which::{AppLookFlags, WhichFlags, options};
 
-/// Install, upgrade, roll back and remove applications of a vendor
+/// Deploy, roll back, back up, restore and remove applications of a vendor
 #[derive(Subcommand, Debug)]
 pub enum AppCommand {
     Config(config::Args),
@@ -23,6 +24,9 @@ pub enum AppCommand {
     List(AppListArgs),
     History(AppHistoryArgs),
     Rollback(AppRollbackArgs),
+    Backup(backup::BackupArgs),
+    Backups(backup::BackupsArgs),
+    Restore(Box<backup::RestoreArgs>),
     Remove(AppRemoveArgs),
 }
 
@@ -33,6 +37,9 @@ pub fn run(command: AppCommand) -> Result<(), JobError> {
         AppCommand::List(args) => list(args),
         AppCommand::History(args) => history(args),
         AppCommand::Rollback(args) => rollback(args),
+        AppCommand::Backup(args) => backup::backup(args),
+        AppCommand::Backups(args) => backup::backups(args),
+        AppCommand::Restore(args) => backup::restore(*args),
         AppCommand::Remove(args) => remove(args),
     }
 }
@@ -55,7 +62,7 @@ fn list(args: AppListArgs) -> Result<(), JobError> {
     }
 }
 
-/// List the versions that an application had on a cluster
+/// List the deployments, rollbacks and restores of an application
 ///
 /// Changes nothing. `kk history` has the runs of kk, with who started each.
 #[derive(clap::Args, Debug)]
@@ -78,8 +85,8 @@ fn history(args: AppHistoryArgs) -> Result<(), JobError> {
 
 /// Roll an application back to the version before, with its data
 ///
-/// Needs no bundle: the cluster and its registry have what is needed. The vendor has decided what becomes of migrated data; kk says what
-/// is lost before it asks.
+/// Needs no bundle: the cluster and its registry have what is needed. It undoes an unfinished change, or else the last deployment. kk says
+/// what happens to the data before it asks, and takes a safety copy before it replaces any.
 #[derive(clap::Args, Debug)]
 pub struct AppRollbackArgs {
     #[command(flatten)]

@@ -3,6 +3,7 @@
 mod addons;
 mod addresses;
 mod artifact;
+pub mod backups;
 mod endpoint;
 mod etc_hosts;
 mod etcd;
@@ -65,6 +66,7 @@ pub fn validate(file: &ClusterFile) -> Vec<Problem> {
     monitoring::check(spec, &mut problems);
     addons::check(spec, &mut problems);
     artifact::check(spec, &mut problems);
+    backups::check(spec, &mut problems);
     problems.0
 }
 

@@ -4,7 +4,7 @@ use std::io::{self, Write};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use bytes::{Bytes, BytesMut};
+use bytes::Bytes;
 use tokio::sync::mpsc;
 
 use super::exec::{ExecError, Input, tail};
@@ -12,14 +12,9 @@ use super::session::Session;
 use super::upload::{STALL, stalled};
 use crate::digest::{Digest, Hasher};
 use crate::host::frame::frame;
+use crate::host::stream::{WAITING, drain};
 use crate::host::{MachineError, quote};
 use crate::redact;
-
-/// Chunks that wait for the disk: of 32 KiB each, the largest packet of SSH.
-const WAITING: usize = 16;
-
-/// What a login shell may print before the file comes; more is no noise.
-const LARGEST_NOISE: usize = 64 << 10;
 
 /// Downloads for [`crate::host::Machine::download`].
 ///
@@ -75,49 +70,26 @@ fn send(path: &str, size: u64) -> String {
 /// Writes what comes behind the marker, on a thread for blocking work. Ends early when more comes than was announced:
 /// the command then finds nobody who takes its output.
 fn write(
-    mut chunks: mpsc::Receiver<Bytes>,
+    chunks: mpsc::Receiver<Bytes>,
     marker: &str,
     size: u64,
     mut sink: Box<dyn Write + Send>,
     moved: &AtomicU64,
 ) -> io::Result<Digest> {
     let mut hasher = Hasher::new();
-    let mut noise = Some(BytesMut::new());
-    while let Some(chunk) = chunks.blocking_recv() {
+    drain(chunks, marker, |chunk| {
         moved.fetch_add(chunk.len() as u64, Ordering::Relaxed);
-        let chunk = match &mut noise {
-            None => chunk,
-            Some(before) => {
-                before.extend_from_slice(&chunk);
-                let Some(rest) = behind(before, marker) else {
-                    if before.len() > LARGEST_NOISE {
-                        return Err(io::Error::other("the login shell prints too much"));
-                    }
-                    continue;
-                };
-                let rest = Bytes::copy_from_slice(rest);
-                noise = None;
-                rest
-            }
-        };
         if hasher.size() + chunk.len() as u64 > size {
             return Err(io::Error::other(format!("more than the {size} bytes that were announced came")));
         }
-        hasher.update(&chunk);
-        sink.write_all(&chunk)?;
-    }
+        hasher.update(chunk);
+        sink.write_all(chunk)
+    })?;
     sink.flush()?;
     match hasher.finish() {
         measured if measured.size == size => Ok(measured.sha256),
         measured => Err(io::Error::other(format!("{} of {size} bytes arrived", measured.size))),
     }
-}
-
-/// What stands behind the marker's line; `None` while that line has not come in full.
-fn behind<'a>(output: &'a [u8], marker: &str) -> Option<&'a [u8]> {
-    let line = [marker.as_bytes(), b"\n"].concat();
-    let at = output.windows(line.len()).position(|window| window == line)?;
-    output.get(at + line.len()..)
 }
 
 #[cfg(test)]

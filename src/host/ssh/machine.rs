@@ -39,6 +39,21 @@ impl Machine for Session {
         .boxed()
     }
 
+    fn stream<'a>(
+        &'a self,
+        script: &'a Script,
+        input: Option<Box<dyn Read + Send>>,
+        output: Box<dyn Write + Send>,
+    ) -> BoxFuture<'a, Result<ScriptOutput, MachineError>> {
+        async move {
+            let begun = Instant::now();
+            let outcome = super::stream::stream(self, script, input, output).await;
+            log_script(self.name(), begun, &outcome);
+            outcome
+        }
+        .boxed()
+    }
+
     fn upload<'a>(
         &'a self,
         source: Box<dyn Read + Send>,

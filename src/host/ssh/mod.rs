@@ -19,6 +19,7 @@ mod machine;
 mod private_key;
 mod route;
 mod session;
+mod stream;
 mod sudo;
 mod target;
 mod transport;

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use super::{InstalledApplication, VersionRecord};
-use crate::application::Data;
-use crate::quantity::{canonical_quantity, parse_quantity};
+use super::ClusterState;
+use crate::application::{Data, VersionRecord};
+use crate::quantity::parse_quantity;
 
 /// A PersistentVolumeClaim, as the cluster has it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -25,7 +25,7 @@ pub struct Resized {
 
 /// What has a volume.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Owner {
+enum Owner {
     /// Pods of a store.
     Store,
     /// Pods of another service.
@@ -47,11 +47,11 @@ impl Resized {
     }
 
     /// Why the cluster cannot do it.
-    pub fn obstacle(&self, standing: &InstalledApplication) -> Option<String> {
+    pub fn obstacle(&self, state: &ClusterState) -> Option<String> {
         let Self { name, from, to, of } = self;
         let claim = if *of == Owner::Backups { name.clone() } else { format!("data-{name}-0") };
         // Without a claim, the volume is yet to be made.
-        let claim = standing.claims.get(&claim)?;
+        let claim = state.claims.get(&claim)?;
         if from.storage_class != to.storage_class {
             let class = &claim.storage_class;
             return Some(format!(
@@ -63,7 +63,7 @@ impl Resized {
             return Some(format!("the volume of {name} has {} and cannot become smaller: keep the size", claim.size));
         }
         let class = &claim.storage_class;
-        let can_grow = standing.storage_classes.as_ref().and_then(|classes| classes.get(class));
+        let can_grow = state.storage_classes.as_ref().and_then(|classes| classes.get(class));
         (wants != has && can_grow == Some(&false)).then(|| {
             format!(
                 "the volume of {name} has {} and cannot become {}: volumes of the StorageClass {class} do not grow",
@@ -71,12 +71,6 @@ impl Resized {
             )
         })
     }
-}
-
-/// These volumes as scripts name them: `db=8Gi`, with the size as Kubernetes writes it.
-pub fn sizes(resized: &[Resized], of: Owner) -> Vec<String> {
-    let named = resized.iter().filter(|one| one.of == of);
-    named.filter_map(|one| Some(format!("{}={}", one.name, canonical_quantity(&one.to.size)?))).collect()
 }
 
 fn volumes(name: &str, record: &VersionRecord) -> BTreeMap<(Owner, String), Data> {
@@ -114,14 +108,13 @@ mod tests {
         let data = after.application.stores.get_mut("db").unwrap().data.as_mut().unwrap();
         (data.size, data.storage_class) = (size.into(), class.into());
         let claim = VolumeClaim { storage_class: "fast".into(), size: "8Gi".into() };
-        let standing = InstalledApplication {
+        let state = ClusterState {
             storage_classes: Some([("fast".to_owned(), can_grow)].into()),
             claims: ["data-db-0", "db-backups"].map(|name| (name.to_owned(), claim.clone())).into(),
-            ..InstalledApplication::default()
+            ..ClusterState::default()
         };
         let resized = Resized::between("shop", &before, &after);
-        assert_eq!(sizes(&resized, Owner::Service), [""; 0]);
-        resized.iter().map(|one| one.obstacle(&standing)).collect()
+        resized.iter().map(|one| one.obstacle(&state)).collect()
     }
 
     #[test]

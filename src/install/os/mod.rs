@@ -70,6 +70,7 @@ pub const SYSTEM: Concern = Concern {
 };
 
 const SSH: &str = "only `kk` uses it, to connect to the host";
+const BACKUPS: &str = "`kk app backup` applies it";
 const BUNDLES: &str = "only for the check of bundles";
 
 const SCRIPTS: &str = "new and changed scripts run; the others do not run again";
@@ -114,6 +115,20 @@ const FIELDS: &[ClusterField] = &[
     elsewhere("spec.artifact.trustedKeys", BUNDLES),
     elsewhere("spec.artifact.revokedKeys", BUNDLES),
     elsewhere("spec.approval.keys", "only for changes of applications"),
+    elsewhere("spec.backups.host", BACKUPS),
+    elsewhere("spec.backups.directory", BACKUPS),
+    elsewhere("spec.backups.s3.endpoint", BACKUPS),
+    elsewhere("spec.backups.s3.bucket", BACKUPS),
+    elsewhere("spec.backups.s3.prefix", BACKUPS),
+    elsewhere("spec.backups.s3.region", BACKUPS),
+    elsewhere("spec.backups.s3.accessKeyId", BACKUPS),
+    elsewhere("spec.backups.s3.secretAccessKey", BACKUPS),
+    elsewhere("spec.backups.s3.caFile", BACKUPS),
+    elsewhere("spec.backups.every", BACKUPS),
+    elsewhere("spec.backups.at", BACKUPS),
+    elsewhere("spec.backups.keep", BACKUPS),
+    elsewhere("spec.backups.stop", BACKUPS),
+    elsewhere("spec.backups.recipient", BACKUPS),
 ];
 
 fn refuses(cluster: &Cluster, found: &mut Refusals) {

@@ -5,7 +5,7 @@ use base64::engine::general_purpose::STANDARD as BASE64;
 use secrecy::ExposeSecret;
 use serde::{Deserialize, Serialize};
 
-use super::{HelmHome, Release};
+use super::{HelmHome, Release, Tools};
 use crate::host::quote;
 use crate::install::kubernetes::ADMIN_CONF;
 use crate::install::shell;
@@ -60,6 +60,21 @@ pub fn rendered(release: &Release, kubernetes: &str) -> String {
     let version = quote(kubernetes);
     let command = "kk_helm template \"$kk_name\" \"$kk_folder/chart.tgz\" --include-crds --skip-tests";
     looking(release, &format!("{command} --kube-version {version} \"$@\"\n"))
+}
+
+/// A script that installs or upgrades one release of an application. `wait`: Helm waits for its objects, and then runs its hooks.
+pub fn install_part(release: &Release, wait: bool) -> String {
+    let (digest, timeout) = (release.digest(), release.timeout.as_secs().to_string());
+    let values = shell::values(&[("digest", &digest), ("timeout", &timeout), ("wait", if wait { "yes" } else { "" })]);
+    looking(release, &[&values, super::HOLDERS, include_str!("take_over.sh"), include_str!("part.sh")].concat())
+}
+
+/// A script that runs `command` for a release, after marking its Namespaces and CRDs to be kept. `command` is text of the shell.
+pub fn run_helm(tools: &Tools, namespace: &str, name: &str, command: &str) -> String {
+    let own = [("name", name), ("namespace", namespace), ("chart", ""), ("values", "")];
+    let values = shell::values(&[own.as_slice(), &tools.values()].concat());
+    let keep = "kk_keep \"$kk_namespace\" \"$kk_name\" || exit 1\n";
+    [&values, &tools.functions(), include_str!("unpack.sh"), super::HOLDERS, keep, command].concat()
 }
 
 /// A script for which the chart of a release lies ready, with its values.

@@ -1,11 +1,30 @@
 # Namespaces and kinds (CustomResourceDefinitions) hold what others have made. Helm deletes them with all of that when a release is removed,
 # and when a later revision has them no more. So kk keeps them. Needs kk_helm and kk_kubectl.
 
+# kk_of_release ARGUMENTS…: what Helm prints about a release, and nothing if there is no such release. Fails if Helm gets no answer: that
+# must never be taken for "not installed".
+kk_of_release() {
+  kk_helm "$@" 2>/dev/null && return
+  kk_why=$(kk_helm "$@" 2>&1 >/dev/null) || case $kk_why in *'release: not found'*) return 0 ;; esac
+  echo "${kk_why:-the API server answers only intermittently}" >&2
+  return 1
+}
+
 # kk_holders NAMESPACE RELEASE: those of the newest revision, as kubectl names them.
 kk_holders() {
-  kk_helm get manifest "$2" --namespace "$1" 2>/dev/null |
-    kk_kubectl create --dry-run=client --validate=false --output name --filename - 2>/dev/null |
-    grep -E '^(namespace|customresourcedefinition\.apiextensions\.k8s\.io)/'
+  kk_manifest=$(kk_of_release get manifest "$2" --namespace "$1") || return 1
+  printf '%s\n' "$kk_manifest" | grep -Eq 'kind"?: *.?(Namespace|CustomResourceDefinition)\>' || return 0
+  # It fails for kinds that no longer exist, and prints the others.
+  kk_objects=$(printf '%s\n' "$kk_manifest" | kk_kubectl create --dry-run=client --validate=false --output name --filename - 2>/dev/null) ||
+    [ "$kk_objects" ] || { echo "the objects of release $2 cannot be listed" >&2; return 1; }
+  printf '%s\n' "$kk_objects" | grep -E '^(namespace|customresourcedefinition\.apiextensions\.k8s\.io)/' || :
+}
+
+# Helm installs the kinds of a chart once, and never updates them. Needs chart.tgz in kk_folder.
+# shellcheck disable=SC2154
+kk_apply_kinds() {
+  kk_kinds=$(kk_helm show crds "$kk_folder/chart.tgz") || return 1
+  [ -z "$kk_kinds" ] || printf '%s\n' "$kk_kinds" | kk_kubectl apply --server-side --force-conflicts -f - >/dev/null
 }
 
 # kk_change ARGUMENTS…: Helm changes a release, also where others have changed its objects meanwhile. Helm 3 does so by itself.
@@ -26,8 +45,10 @@ kk_atomic() {
 
 # kk_keep NAMESPACE RELEASE: another revision leaves them. Helm looks at this annotation of the object in the cluster then.
 kk_keep() {
-  for kk_holder in $(kk_holders "$1" "$2"); do
-    [ "$(kk_kubectl get "$kk_holder" --ignore-not-found --output name)" ] || continue
+  kk_kept=$(kk_holders "$1" "$2") || return 1
+  for kk_holder in $kk_kept; do
+    kk_exists=$(kk_kubectl get "$kk_holder" --ignore-not-found --output name) || return 1
+    [ "$kk_exists" ] || continue
     kk_kubectl annotate --overwrite "$kk_holder" helm.sh/resource-policy=keep >/dev/null || return 1
   done
 }
@@ -42,9 +63,10 @@ kk_without_holders() {
 
 # kk_uninstall NAMESPACE RELEASE: the release is removed, and they stay. When Helm removes a release, it looks at its own record alone.
 kk_uninstall() {
-  if [ "$(kk_holders "$1" "$2")" ]; then
+  kk_left=$(kk_holders "$1" "$2") || return 1
+  if [ "$kk_left" ]; then
     kk_forget_holders "$1" "$2" || return 1
-    kk_left=$(kk_holders "$1" "$2")
+    kk_left=$(kk_holders "$1" "$2") || return 1
     if [ "$kk_left" ]; then
       echo "release $2 in namespace $1 has the following in a list, and helm would delete all that is in there: $kk_left" >&2
       return 1
@@ -55,13 +77,6 @@ kk_uninstall() {
 
 # kk_forget_holders NAMESPACE RELEASE [REVISION]: of the newest revision where none is named.
 kk_forget_holders() { kk_edit "$1" "$2" "${3-}" kk_without_holders; }
-
-# kk_settle NAMESPACE RELEASE: a change that was cut off counts as failed. Helm reads the state in the record, and finds records by the label.
-kk_settle() {
-  kk_edit "$1" "$2" '' kk_as_failed &&
-    kk_kubectl label --overwrite secret "$kk_record" --namespace "$1" status=failed >/dev/null
-}
-kk_as_failed() { sed 's/"status":"pending-[a-z]*"/"status":"failed"/g'; }
 
 # kk_edit NAMESPACE RELEASE REVISION COMMAND: Helm's record of a revision, of the newest where none is named, goes through a command.
 kk_edit() {

@@ -20,7 +20,7 @@ use crate::digest::Digest;
 use crate::host::part::{Archive, Content, Directory, File, Part};
 use crate::host::{Step, quote};
 
-pub use helm_release::{HelmRelease, differences, list, listed, rendered};
+pub use helm_release::{HelmRelease, differences, install_part, list, listed, rendered, run_helm};
 pub use packed::{PackedObjectsError, packed, packed_objects};
 pub use tools::Tools;
 
@@ -61,14 +61,11 @@ pub struct Release {
     /// Tells releases apart that have one name in several namespaces: the name, for the first of them.
     pub key: String,
     pub tools: Tools,
-    /// A part of an application, which goes back as a whole or not at all.
-    pub part: bool,
     /// As `helm package` makes it.
     pub chart: Vec<u8>,
     /// Texts in YAML, the later over the earlier.
     pub values: Vec<SecretString>,
-    /// Wait until every object is ready. Where that does not come, a release of the platform is rolled back as a whole; what becomes of an
-    /// application, whoever changes all of it decides.
+    /// Wait until every object is ready. An addon that does not become ready is rolled back.
     pub wait: bool,
     /// How often it is tried.
     pub tries: u32,
@@ -81,10 +78,19 @@ pub struct Release {
     pub after: Vec<PreparedScript>,
 }
 
+impl Release {
+    /// The digest of what it is made from. Helm has it in the description of the revision.
+    pub fn digest(&self) -> String {
+        let mut made_from = format!("{} {} {}", BASE64.encode(&self.chart), self.namespace, self.wait);
+        made_from.extend(self.values.iter().map(ExposeSecret::expose_secret));
+        Digest::of(made_from.as_bytes()).hex()
+    }
+}
+
 /// Functions of the shell: Helm, with what it deletes and `kk` keeps.
-pub const HOLDERS: &str = include_str!("holders.sh");
+const HOLDERS: &str = include_str!("holders.sh");
 /// Functions of the shell: pods that are not ready, and why.
-pub const WAITING: &str = include_str!("waiting.sh");
+const WAITING: &str = include_str!("waiting.sh");
 
 /// Functions that scripts about releases share.
 fn functions(tools: &Tools) -> String {
@@ -165,33 +171,30 @@ pub fn install(inputs: &Inputs, lead: &Host, release: &Release) -> Result<Step, 
 }
 
 /// Installs a release with the Helm that is on the host already.
-pub fn released(release: &Release) -> Step {
+fn released(release: &Release) -> Step {
     let Release { tools, .. } = release;
     let folder = format!("{}/releases/{}", tools.folder(), release.key);
     let file = |name: &str, content: Content, mode: u32| {
         Part::File(File { path: format!("{folder}/{name}"), content, mode, owner: tools.owner().to_owned() })
     };
     let chart = BASE64.encode(&release.chart);
-    let mut made_from = format!("{chart} {} {}", release.namespace, release.wait);
     let mut parts = vec![
         Part::Directory(Directory { path: folder.clone(), mode: 0o700, owner: tools.owner().to_owned() }),
         file("chart.base64", Content::Plain(chart), 0o644),
     ];
     for (index, text) in release.values.iter().enumerate() {
-        made_from += text.expose_secret();
         parts.push(file(&format!("values-{index}.yaml"), Content::Secret(text.clone()), 0o600));
     }
-    let digest = Digest::of(made_from.as_bytes()).hex();
+    let digest = release.digest();
     let [timeout, pause] = [release.timeout, release.pause].map(|time| time.as_secs().to_string());
     let tries = release.tries.max(1).to_string();
     let script = |call: &str| {
-        let own: [(&str, &str); 9] = [
+        let own: [(&str, &str); 8] = [
             ("name", &release.name),
             ("namespace", &release.namespace),
             ("folder", &folder),
             ("digest", &digest),
             ("wait", if release.wait { "yes" } else { "" }),
-            ("part", if release.part { "yes" } else { "" }),
             ("timeout", &timeout),
             ("tries", &tries),
             ("pause", &pause),
@@ -250,7 +253,7 @@ esac
             "export STATE={state}\nchmod +x {state}/helm\n\
              kubectl() {{ case $* in *' get namespace '*) echo namespace/shop ;; *' get StorageClass fast '*) echo '{owner} default' ;; \
              *' annotate '*'release-name=shop '*) : >{state}/owned ;; esac; }}\n\
-             kk_name=shop kk_namespace=shop kk_folder={state} kk_program={state}/helm kk_kubeconfig=x kk_digest=d kk_wait=yes kk_part='' kk_timeout=9 kk_tries=1 kk_pause=0\n\
+             kk_name=shop kk_namespace=shop kk_folder={state} kk_program={state}/helm kk_kubeconfig=x kk_digest=d kk_wait=yes kk_timeout=9 kk_tries=1 kk_pause=0\n\
              {}{}{}kk_release",
             functions(&tools()),
             include_str!("take_over.sh"),
@@ -267,6 +270,41 @@ esac
         assert_eq!(installed_over("gone"), Ok(()), "its release is no more");
         let refused = installed_over("other").unwrap_err();
         assert!(refused.contains("StorageClass fast belongs to release other in namespace default"), "{refused}");
+    }
+
+    /// The first question gets no answer, the upgrade fails, and then the API server is back.
+    #[test]
+    fn an_unanswered_question_does_not_uninstall_a_release() {
+        let helm = r#"#!/bin/sh
+shift 4
+case $1 in
+  version) echo v3.19.0 ;;
+  show) [ "$2" = crds ] || echo 'name: shop' ;;
+  history)
+    echo x >>"$STATE/asked"
+    if [ "$(wc -l <"$STATE/asked")" -ge "$AWAY" ] && [ ! -e "$STATE/upgraded" ]; then echo 'Error: cluster unreachable' >&2; exit 1; fi
+    echo '[{"revision":7,"status":"deployed","description":"kk old"}]' ;;
+  upgrade) : >"$STATE/upgraded"; exit 1 ;;
+  uninstall) : >"$STATE/uninstalled" ;;
+esac
+"#;
+        for away in 1..6 {
+            let folder = tempfile::tempdir().unwrap();
+            let state = folder.path().display();
+            std::fs::write(folder.path().join("helm"), helm).unwrap();
+            std::fs::write(folder.path().join("chart.base64"), "").unwrap();
+            let script = format!(
+                "export STATE={state} AWAY={away}\nchmod +x {state}/helm\nkubectl() {{ echo namespace/shop; }}\n\
+                 kk_name=shop kk_namespace=shop kk_folder={state} kk_program={state}/helm kk_kubeconfig=x kk_digest=d kk_wait=yes kk_timeout=9 kk_tries=1 kk_pause=0\n\
+                 {}{}{}kk_release",
+                functions(&tools()),
+                include_str!("take_over.sh"),
+                include_str!("release.sh")
+            );
+            let output = Command::new("sh").args(["-e", "-c", &script]).output().unwrap();
+            assert!(!output.status.success() && folder.path().join("asked").exists(), "{away}");
+            assert!(!folder.path().join("uninstalled").exists(), "uninstalled when question {away} got no answer");
+        }
     }
 
     /// What is left of the record of a release with these documents before Helm removes the release.

@@ -1,11 +1,11 @@
 # A release of Helm. Set before: kk_name, kk_namespace, kk_folder (with chart.base64 and the files of values, values-0.yaml and so on),
 # kk_digest (of all that it is made from), kk_program (Helm), kk_kubeconfig, kk_wait (yes, or nothing), kk_timeout (seconds), kk_tries, kk_pause
-# (seconds between them), kk_part (yes: it is a part of an application, which goes back as a whole or not at all).
+# (seconds between them).
 # shellcheck disable=SC2154
 
 # Helm keeps files for later in the user's folder.
 kk_helm() { HOME=$kk_folder "$kk_program" --kubeconfig "$kk_kubeconfig" --namespace "$kk_namespace" "$@"; }
-kk_last() { kk_helm history "$kk_name" --max 1 --output json 2>/dev/null; }
+kk_last() { kk_of_release history "$kk_name" --max 1 --output json; }
 
 # The newest revision is deployed, and was made from this very chart with these values. Whoever rolls back, or upgrades by hand, makes
 # another one.
@@ -25,18 +25,11 @@ kk_undo() {
   fi
 }
 
-# Helm does nothing more with a release whose last change was cut off. Going back would start services that do not know the data any more
-# where that has been migrated: of an application, the change counts as failed, and the next one follows it.
+# Helm refuses to change a release whose last change was interrupted.
 kk_heal() {
   case $(kk_last) in
     *'"status":"pending-install"'* | *'"status":"uninstalling"'*) kk_undo ;;
-    *'"status":"pending-'*)
-      if [ "$kk_part" ]; then
-        kk_settle "$kk_namespace" "$kk_name"
-      else
-        kk_keep "$kk_namespace" "$kk_name" && kk_change rollback "$kk_name" >/dev/null
-      fi
-      ;;
+    *'"status":"pending-'*) kk_keep "$kk_namespace" "$kk_name" && kk_change rollback "$kk_name" >/dev/null ;;
   esac
 }
 
@@ -45,10 +38,11 @@ kk_upgrade() {
   for kk_values in "$kk_folder"/values-*.yaml; do
     [ ! -e "$kk_values" ] || set -- "$@" --values "$kk_values"
   done
-  if [ "$(kk_last)" ]; then
+  : >"$kk_folder/said"
+  kk_now=$(kk_last) || return 1
+  if [ "$kk_now" ]; then
     kk_keep "$kk_namespace" "$kk_name" || return 1
-    # What fails is rolled back as a whole, but for parts of an application.
-    [ -z "$kk_wait" ] || if [ "$kk_part" ]; then set -- "$@" --wait; else set -- "$@" "$(kk_atomic)"; fi
+    [ -z "$kk_wait" ] || set -- "$@" "$(kk_atomic)"
   else
     # After a first revision Helm would remove Namespaces too: kk_undo does it.
     [ -z "$kk_wait" ] || set -- "$@" --wait
@@ -72,7 +66,8 @@ kk_upgrade_all() {
 
 # A release of this name that somebody else installed, of another chart, is not to be replaced. Of ours, one revision at least says so.
 kk_is_free() {
-  kk_history=$(kk_helm history "$kk_name" --output json 2>/dev/null) || return 0
+  kk_history=$(kk_of_release history "$kk_name" --output json) || return 1
+  [ "$kk_history" ] || return 0
   kk_chart=$(kk_helm show chart "$kk_folder/chart.tgz" | sed -n 's/^name: *//p' | tr -d \"\')
   case $kk_history in
     *'"description":"kk '* | *"\"chart\":\"$kk_chart-"*) return 0 ;;
@@ -85,13 +80,11 @@ kk_is_free() {
 kk_release() {
   base64 -d "$kk_folder/chart.base64" >"$kk_folder/chart.tgz" || return 1
   kk_is_free || return 1
-  # Helm installs the kinds of a chart once, and never brings them up to date.
-  kk_kinds=$(kk_helm show crds "$kk_folder/chart.tgz") || return 1
-  [ -z "$kk_kinds" ] || printf '%s\n' "$kk_kinds" | kk_kubectl apply --server-side --force-conflicts -f - >/dev/null || return 1
+  kk_apply_kinds || return 1
   kk_namespace_is_there || return 1
   while :; do
     kk_heal || :
-    kk_before=$(kk_last) || :
+    kk_before=$(kk_last) || return 1
     if kk_upgrade_all; then return 0; fi
     cat "$kk_folder/said" >&2
     [ -z "$kk_wait" ] || kk_tell_waiting "$kk_namespace"

@@ -13,7 +13,10 @@ kk_where() {
 
 # Of a release that kk installed, one revision at least says so.
 kk_is_ours() {
-  [ "$kk_whose" != ours ] || kk_helm history "$kk_name" --namespace "$1" --output json | grep -q '"description":"kk '
+  [ "$kk_whose" = ours ] || return 0
+  # Without an answer, the release is neither removed nor reported as gone.
+  kk_history=$(kk_of_release history "$kk_name" --namespace "$1" --output json) || exit 1
+  printf '%s\n' "$kk_history" | grep -q '"description":"kk '
 }
 
 kk_each() {

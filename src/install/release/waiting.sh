@@ -11,10 +11,3 @@ kk_tell_waiting() {
     echo "pod $kk_pod is not ready: ${kk_state:+$kk_state: }${kk_warning:-it has not started yet}" | cut -c1-400 >&2
   done
 }
-
-# kk_last_words SELECTOR: what pods printed last goes into a file of this host, as secrets may be in it. Set before: kk_name, kk_words.
-# shellcheck disable=SC2154
-kk_last_words() {
-  (umask 077 && kk_kubectl logs --namespace "$kk_name" --selector "$1" --all-containers --prefix --tail 200 >"$kk_words" 2>/dev/null) || :
-  [ ! -s "$kk_words" ] || echo "what it printed last is in $kk_words on $(uname -n)" >&2
-}

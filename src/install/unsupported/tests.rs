@@ -232,6 +232,20 @@ fn every_field_is_acted_upon_or_refused() {
     /artifact/trustedKeys
     /artifact/revokedKeys
     /approval/keys
+    /backups/host
+    /backups/directory
+    /backups/s3/endpoint
+    /backups/s3/bucket
+    /backups/s3/prefix
+    /backups/s3/region
+    /backups/s3/accessKeyId
+    /backups/s3/secretAccessKey
+    /backups/s3/caFile
+    /backups/every
+    /backups/at
+    /backups/keep
+    /backups/stop
+    /backups/recipient
     ");
 }
 

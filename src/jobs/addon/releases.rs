@@ -28,7 +28,6 @@ pub fn releases(cluster: &Cluster, files: &AddonFiles<'_>) -> Result<Vec<Release
             name,
             namespace: namespace.to_owned(),
             tools: Tools::on_control_plane(HelmHome::Platform),
-            part: false,
             chart,
             values,
             wait,

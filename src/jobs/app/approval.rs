@@ -14,7 +14,7 @@ use crate::trust::{Namespace, PublicKey, Signature};
 /// Nobody has, or the signature does not fit.
 pub fn approved(cluster: &Cluster, intent: &Intent) -> Result<Option<PublicKey>, JobError> {
     let keys = &cluster.spec.approval.keys;
-    let path = match intent {
+    let file = match intent {
         Intent::Show | Intent::Save(_) => return Ok(None),
         _ if keys.is_empty() => return Ok(None),
         Intent::Run => {
@@ -23,8 +23,9 @@ pub fn approved(cluster: &Cluster, intent: &Intent) -> Result<Option<PublicKey>,
                 .hint("save the plan with --save-plan plan.json, have it signed, and run it with --plan plan.json")
                 .hint(HOW));
         }
-        Intent::RunSaved(path) => path,
+        Intent::RunSaved(file) => file,
     };
+    let path = &file.path;
     let refused = |reason: String| {
         let message = format!("{} is not approved: {reason}; nothing was changed", path.display());
         JobError::new(Kind::Preflight, message).hint(HOW)
@@ -32,10 +33,9 @@ pub fn approved(cluster: &Cluster, intent: &Intent) -> Result<Option<PublicKey>,
     let place = signature_of(path);
     let text = disk::read_text(&place, DocumentKind::Receipt)
         .map_err(|error| refused(format!("its signature {} cannot be read", place.display())).because(error))?;
-    let plan = disk::read(path, DocumentKind::SavedPlan)
-        .map_err(|error| JobError::new(Kind::File, format!("{} cannot be read", path.display())).because(error))?;
+    let plan = file.bytes()?;
     let signature = Signature::parse(&text, Namespace::Plan).map_err(|error| refused(error.to_string()))?;
-    signature.check(&plan).map_err(|error| refused(error.to_string()))?;
+    signature.check(plan).map_err(|error| refused(error.to_string()))?;
     let signer = signature.signer();
     // The name that the site gives the key says more than its fingerprint.
     let known = keys.iter().filter_map(|line| PublicKey::parse(line).ok()).find(|key| key.is(signer));
@@ -54,6 +54,7 @@ fn signature_of(plan: &Path) -> PathBuf {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::jobs::site::PlanFile;
     use crate::plan::tests::cluster;
     use crate::trust::SigningKey;
 
@@ -66,7 +67,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let plan = folder.path().join("plan.json");
         std::fs::write(&plan, "{}").unwrap();
-        let run = || Intent::RunSaved(plan.clone());
+        let run = || Intent::RunSaved(PlanFile::new(plan.clone()));
         let (head, other) = (SigningKey::generate("head").unwrap(), SigningKey::generate("other").unwrap());
         let mut cluster = cluster();
         assert_eq!(told(&cluster, Intent::Run), Ok(None));
@@ -84,7 +85,10 @@ mod tests {
         assert!(told(&cluster, run()).unwrap_err().contains("not for kk-plan"));
         sign(&head, Namespace::Plan, b"{}");
         assert!(told(&cluster, run()).unwrap().unwrap().contains("head"));
+        let file = PlanFile::new(plan.clone());
+        assert!(told(&cluster, Intent::RunSaved(file.clone())).is_ok());
         std::fs::write(&plan, "{ }").unwrap();
+        assert_eq!(file.bytes().unwrap(), b"{}", "the plan that is compared must be the one that was signed");
         assert!(told(&cluster, run()).unwrap_err().contains("does not match"));
     }
 }

@@ -1,40 +1,64 @@
-//! `kk app history`: the versions that an application had on a cluster, and the runs that changed it.
+//! `kk app history`: the attempts that an application's ledger records.
 
 use serde::Serialize;
 
+use super::list::timestamp;
 use super::reached::Seen;
 use super::{AppLookOptions, not_there, refuse_name};
+use crate::event;
 use crate::jobs::JobError;
+use crate::ledger::{Attempt, AttemptState, Goal, Ledger, Observed, plan};
+use crate::printable;
 
-/// A revision of an application.
+/// One attempt to change an application.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct RevisionRow {
     pub revision: u32,
     pub version: String,
     pub made: String,
-    /// `deployed` for the one that runs; `failed`, `superseded`.
-    pub status: String,
-    /// Whether `kk app rollback` can lead back from it.
+    /// As Helm names it: `deployed`, `superseded`, `failed`, `pending-upgrade`, `pending-rollback` or `uninstalled`.
+    pub status: &'static str,
+    /// Whether `kk app rollback` undoes this one now.
     pub has_way_back: bool,
+    pub action: Goal,
+    pub attempt: String,
+    /// The last step that it began.
+    pub step: String,
 }
 
-/// The newest revision first.
+/// The newest first.
 pub async fn run(options: &AppLookOptions, name: &str) -> Result<Vec<RevisionRow>, JobError> {
     refuse_name(name)?;
-    let standing = Seen::by(&options.cluster, &options.connect).await?.look(name).await?;
-    if standing.revisions.is_empty() {
-        return Err(not_there(name));
-    }
-    let row = |one: &crate::install::application::Revision| {
-        let record = one.record.as_ref()?;
-        Some(RevisionRow {
-            revision: one.number,
-            version: record.application.version.clone(),
-            made: one.made.clone(),
-            status: one.status.clone(),
-            has_way_back: record.no_way_back().is_none(),
-        })
+    let seen = Seen::by(&options.cluster, &options.connect).await?;
+    let (_, ledger) = seen.api().load(name, &event::silent()).await?;
+    Ok(rows(&ledger.ok_or_else(|| not_there(name))?))
+}
+
+fn rows(ledger: &Ledger) -> Vec<RevisionRow> {
+    let shown = |attempt: &&Attempt| !matches!(attempt.goal, Goal::Backup | Goal::Resume);
+    let attempts: Vec<&Attempt> = ledger.attempts.iter().rev().filter(shown).collect();
+    let running = ledger.running().map(|running| running.version.name());
+    let deployed =
+        attempts.iter().position(|one| one.state == AttemptState::Done && Some(one.version.as_str()) == running);
+    let undone = if ledger.candidate.is_some() { Some(0) } else { deployed };
+    let undone = undone.filter(|_| plan::rollback(ledger, &Observed::default()).is_ok());
+    let row = |(index, attempt): (usize, &&Attempt)| RevisionRow {
+        revision: attempt.number,
+        version: printable::value(&attempt.version),
+        made: timestamp(attempt.started),
+        status: match (attempt.state, attempt.goal) {
+            (AttemptState::Done, Goal::Remove) => "uninstalled",
+            (AttemptState::Done, _) if Some(index) == deployed => "deployed",
+            (AttemptState::Done, _) => "superseded",
+            (AttemptState::Running, Goal::Deploy) => "pending-upgrade",
+            (AttemptState::Running, _) => "pending-rollback",
+            (AttemptState::Failed | AttemptState::Interrupted, _) => "failed",
+        },
+        has_way_back: Some(index) == undone,
+        action: attempt.goal,
+        attempt: printable::value(&attempt.id),
+        step: printable::value(&attempt.step),
     };
-    Ok(standing.revisions.iter().rev().filter_map(row).collect())
+    attempts.iter().enumerate().map(row).collect()
 }

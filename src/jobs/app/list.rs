@@ -1,18 +1,24 @@
-//! `kk app list`: the applications of a cluster.
+//! `kk app list`: the applications of a cluster. `kk status` shows the same.
 
 use serde::Serialize;
+use time::OffsetDateTime;
+use time::format_description::well_known::Rfc3339;
 
-use super::reached::Seen;
+use super::reached::{Api, Seen};
 use super::{AppLookOptions, is_name};
-use crate::install::application::{self, ChangeDirection, InstalledApplication, WorkloadPods};
+use crate::install::application::{self, schedule};
 use crate::jobs::JobError;
+use crate::kube::{ArchiveLog, Snapshot, WorkloadPods};
+use crate::ledger::{Ledger, Pending};
+use crate::plan::status::StatusLine;
+use crate::{event, printable, quantity};
 
 /// An application on a cluster.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct AppRow {
     pub name: String,
-    /// `None` where a first installation did not come to its end.
+    /// `None` after a removal, and before the first installation has finished.
     pub version: Option<String>,
     /// When that was installed.
     pub since: Option<String>,
@@ -20,65 +26,146 @@ pub struct AppRow {
     /// Host names and ports at which it is reached.
     pub addresses: Vec<String>,
     pub services: Vec<WorkloadPods>,
+    /// When the newest backup outside the cluster was taken.
+    pub last_backup: Option<String>,
+    /// Why its scheduled backups need attention.
+    pub backup_problem: Option<String>,
 }
 
-/// How an application is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum AppState {
     Healthy,
     /// Pods are missing or not ready.
     NotReady,
-    /// A change did not come to its end.
+    /// A change has not finished.
     Changing,
-    /// A way back did not come to its end.
+    /// A rollback or a restore has not finished.
     GoingBack,
-    /// Removed, and its data is still there.
+    /// Removed, and its data is kept.
     Removed,
 }
 
 /// Asks the first host that answers.
 pub async fn run(options: &AppLookOptions) -> Result<Vec<AppRow>, JobError> {
-    of(&Seen::by(&options.cluster, &options.connect).await?).await
+    of(Seen::by(&options.cluster, &options.connect).await?.api()).await
 }
 
-/// Those of a cluster that one is connected to.
-pub async fn of(seen: &Seen) -> Result<Vec<AppRow>, JobError> {
-    let namespaces = seen.ask(&application::all(&seen.tools)).await?;
+/// The applications of a cluster that one is connected to.
+pub async fn of(api: Api<'_>) -> Result<Vec<AppRow>, JobError> {
+    let namespaces = api.ask("default", async |kubectl| kubectl.run(&application::all(&kubectl.tools)).await).await?;
+    let backups = &api.cluster.spec.backups;
+    let (now, wanted) =
+        (OffsetDateTime::now_utc().unix_timestamp(), backups.is_set() && schedule::period(backups).is_some());
     let mut rows = Vec::new();
-    // A name goes into the next script, and the cluster's answers are nobody's word for it.
+    // A name goes into the next command, and the cluster's answers are not trusted.
     for name in namespaces.lines().filter(|name| is_name(name)) {
-        rows.push(row(name.to_owned(), seen.look(name).await?));
+        let (application, ledger) = api.load(name, &event::silent()).await?;
+        let (ledger, snapshot) = (ledger.unwrap_or_default(), Snapshot::take(&application.kubectl).await?);
+        let log = &application.stored.archives;
+        rows.push(AppRow {
+            last_backup: log.entries.last().map(|entry| timestamp(entry.taken)),
+            backup_problem: ledger
+                .running()
+                .filter(|_| !ledger.volumes.is_empty())
+                .and_then(|_| backup_problem(log, wanted, now)),
+            ..row(name, &ledger, &snapshot)
+        });
     }
     Ok(rows)
 }
 
-fn row(name: String, standing: InstalledApplication) -> AppRow {
-    let runs = standing.runs();
-    let ready = standing.workloads.iter().all(|one| one.ready >= one.wanted);
-    let state = match (&standing.change, &runs) {
-        (Some(change), _) if change.way == ChangeDirection::Back => AppState::GoingBack,
-        (Some(_), _) => AppState::Changing,
-        (None, None) => AppState::Removed,
-        (None, Some(_)) if !ready => AppState::NotReady,
-        (None, Some(_)) => AppState::Healthy,
+/// `2026-12-26T02:00:00Z`
+pub(super) fn timestamp(seconds: i64) -> String {
+    OffsetDateTime::from_unix_timestamp(seconds).ok().and_then(|time| time.format(&Rfc3339).ok()).unwrap_or_default()
+}
+
+fn row(name: &str, ledger: &Ledger, snapshot: &Snapshot) -> AppRow {
+    let (running, services) = (ledger.running(), snapshot.workload_pods(name, ledger));
+    let state = match &ledger.pending {
+        Some(Pending::Rollback | Pending::Restore { .. }) => AppState::GoingBack,
+        Some(Pending::Deploy | Pending::Remove | Pending::RemoveData) => AppState::Changing,
+        _ if running.is_none() => AppState::Removed,
+        None if services.iter().all(|one| one.ready >= one.wanted) => AppState::Healthy,
+        None | Some(Pending::Backup) => AppState::NotReady,
     };
-    let addresses = runs.iter().flat_map(|(_, record)| {
-        let known = record.known(&name);
-        let services = record.application.services.values().filter(|one| known.is_wanted(&one.when));
-        let each = services.flat_map(|one| {
-            let port = known.plainly(&one.node_port);
-            let port = (!port.is_empty()).then(|| format!(":{port}"));
-            Some(known.plainly(&one.address)).filter(|address| !address.is_empty()).into_iter().chain(port)
-        });
-        each.collect::<Vec<_>>()
-    });
+    let mut addresses = Vec::new();
+    if let Some(record) = running.map(|running| &running.version.record) {
+        let known = record.known(name);
+        for service in record.application.services.values().filter(|one| known.is_wanted(&one.when)) {
+            let (address, port) = (known.plainly(&service.address), known.plainly(&service.node_port));
+            addresses.extend((!address.is_empty()).then(|| printable::value(&address)));
+            addresses.extend((!port.is_empty()).then(|| format!(":{}", printable::value(&port))));
+        }
+    }
     AppRow {
-        addresses: addresses.collect(),
-        version: runs.map(|(_, record)| record.application.version.clone()),
-        since: runs.map(|(revision, _)| revision.made.clone()),
+        name: name.to_owned(),
+        version: running.map(|running| printable::value(running.version.name())),
+        since: running.and_then(|running| running.since).map(timestamp),
         state,
-        services: standing.workloads.clone(),
-        name,
+        addresses,
+        services,
+        last_backup: None,
+        backup_problem: None,
+    }
+}
+
+/// `wanted`: the cluster file has a schedule.
+fn backup_problem(log: &ArchiveLog, wanted: bool, now: i64) -> Option<String> {
+    if let Some(failure) = &log.failure {
+        let (time, reason) = (quantity::moment(failure.time), printable::message(&failure.reason));
+        return Some(format!("the backup at {time} failed: {reason}"));
+    }
+    let Some((since, period)) = log.schedule else {
+        return wanted.then(|| "no backups are scheduled: run kk app backup".to_owned());
+    };
+    let last = log.entries.iter().rev().find(|entry| entry.at_destination).map_or(since, |entry| entry.taken);
+    let late = u64::try_from(now.saturating_sub(last)).is_ok_and(|age| age > period.saturating_mul(3) / 2);
+    late.then(|| format!("there has been no backup since {}", quantity::moment(last)))
+}
+
+/// The lines of `kk status`. Applications that cannot be read are not healthy.
+pub async fn status(api: Api<'_>) -> Vec<StatusLine> {
+    let line = |subject: &str, well, detail: String| StatusLine {
+        host: "*".into(),
+        subject: subject.to_owned(),
+        well,
+        detail,
+    };
+    let rows = match of(api).await {
+        Ok(rows) => rows,
+        Err(error) => return vec![line("", false, error.to_string())],
+    };
+    let mut lines = Vec::new();
+    for row in rows.iter().filter(|row| row.state != AppState::Removed) {
+        let (name, version) = (&row.name, row.version.as_deref().unwrap_or("-"));
+        let waiting = row.services.iter().filter(|one| one.ready < one.wanted);
+        let waiting =
+            waiting.map(|one| format!("{} {}/{}", one.name, one.ready, one.wanted)).collect::<Vec<_>>().join(", ");
+        let detail = match row.state {
+            AppState::Healthy | AppState::Removed => format!("version {version} is ready"),
+            AppState::NotReady => format!("pods are not ready: {waiting}"),
+            AppState::Changing | AppState::GoingBack => format!("a change has not finished: see kk app history {name}"),
+        };
+        lines.push(line(name, row.state == AppState::Healthy, detail));
+        lines.extend(row.backup_problem.clone().map(|problem| line(name, false, problem)));
+    }
+    lines
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kube::FailedBackup;
+
+    #[test]
+    fn a_backup_is_late_after_one_and_a_half_periods() {
+        let mut log = ArchiveLog::default();
+        assert_eq!(backup_problem(&log, false, 0), None);
+        assert!(backup_problem(&log, true, 0).unwrap().starts_with("no backups are scheduled"));
+        log.schedule = Some((1000, 100));
+        assert_eq!([1150, 1151].map(|now| backup_problem(&log, true, now).is_some()), [false, true]);
+        log.failure = Some(FailedBackup { time: 0, reason: "disk full".into(), details: Vec::new() });
+        assert!(backup_problem(&log, true, 1000).unwrap().ends_with("failed: disk full"));
     }
 }

@@ -1,370 +1,212 @@
-//! A version of an application, made ready for one cluster: its objects, its Secret, and the record by which one finds the way back.
+//! A version of an application, prepared for one cluster: its Secrets, its releases, and what the ledger records of it.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use std::time::Duration;
 
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD as BASE64;
 use secrecy::{ExposeSecret, SecretString};
 use serde_json::{Value, json};
 
 use super::bundled::Bundled;
 use crate::application::answers::Answers;
-use crate::application::duration;
 use crate::application::fill::{KnownSettings, REGISTRY, SECRETS};
-use crate::application::objects::{ApplicationObjects, INSTANCE, has_secret, secret_item};
-use crate::install::application::{
-    ChangeDirection, InstalledApplication, START, VersionBefore, VersionRecord, of_chart, stores,
-};
-use crate::install::release::{PackedObjectsError, Release, Tools, packed_objects};
+use crate::application::objects::{ApplicationObjects, has_secret, secret_item};
+use crate::application::{VersionRecord, duration};
+use crate::install::application::{self, ClusterState, of_chart, stores};
+use crate::install::release::{Release, Tools, packed_objects};
+use crate::jobs::JobError;
 use crate::jobs::site::password;
-use crate::jobs::{JobError, Kind};
+use crate::kube::{Delivery, Secrets};
+use crate::ledger::{BundleId, Ledger, ReleaseDigest, Version};
 
-/// What a version is made ready for besides the application that stands.
+type Values = BTreeMap<String, SecretString>;
+
+/// The application at the site that a version is prepared for.
 #[derive(Clone, Copy)]
 pub struct Place<'a> {
+    pub name: &'a str,
     pub tools: &'a Tools,
-    /// What stands before the names of images in values of charts.
+    /// The prefix of images in the values of charts.
     pub registry: &'a str,
+    pub state: &'a ClusterState,
+    pub secrets: &'a Secrets,
+    pub ledger: &'a Ledger,
 }
 
-/// All that a plan is made of.
 pub struct PreparedVersion {
-    pub record: VersionRecord,
-    pub known: KnownSettings,
-    /// The object with the secret answers, and the one with files that have them, each with its name.
-    pub secrets: Vec<(String, SecretString)>,
-    pub stores: Option<Release>,
-    /// Those of charts, then the application's own.
-    pub services: Vec<Release>,
-    pub migration: Option<(String, Value)>,
+    pub version: Arc<Version>,
+    pub delivery: Delivery,
 }
 
 impl PreparedVersion {
-    /// Makes a version ready that is called `name` at the site.
     pub fn of(
-        name: &str,
         bundled: &Bundled,
+        bundle: Option<BundleId>,
         answers: &Answers,
-        standing: &InstalledApplication,
         place: Place<'_>,
     ) -> Result<Self, JobError> {
-        let (spec, mut known) = (&bundled.spec, answers.known(name));
-        let settings = format!("{name}-settings-");
-        let runs = standing.runs().map(|(_, record)| record.secret.as_str());
-        // An application that was removed has left its data, and a database knows its passwords.
-        let before = runs.or_else(|| newest_secret(&settings, standing));
-        let content = secret_answers(answers, before.and_then(|secret| standing.secrets.get(secret)))?;
-        let secret = secret_name(&settings, standing, &content);
-        let mut secrets = vec![(secret.clone(), secret_object(name, &secret, &content))];
-        let hidden = files_with_secrets(bundled, &known, &content);
-        let secret_files = match hidden.is_empty() {
-            true => String::new(),
-            false => secret_name(&format!("{name}-files-"), standing, &hidden),
+        let (name, spec, mut known) = (place.name, &bundled.spec, answers.known(place.name));
+        let mut delivery = Delivery {
+            kubernetes: place.state.kubernetes.clone(),
+            cluster: place.state.cluster.clone(),
+            ..Delivery::default()
         };
-        if !hidden.is_empty() {
-            secrets.push((secret_files.clone(), secret_object(name, &secret_files, &hidden)));
-        }
-        known.plain.insert(SECRETS.to_owned(), secret.clone());
-        known.plain.insert(REGISTRY.to_owned(), place.registry.to_owned());
-        let mut record = VersionRecord {
+        let values = secret_values(answers, place)?;
+        let hidden = files_with_secrets(bundled, &known, &values);
+        let secret = delivery.add_secret(name, "settings", values, place.secrets);
+        let secret_files =
+            if hidden.is_empty() { String::new() } else { delivery.add_secret(name, "files", hidden, place.secrets) };
+        let oldest = |setting: &str| Some((setting.to_owned(), delivery.values.oldest_like(name, &secret, setting)?));
+        let record = VersionRecord {
             product: bundled.name.clone(),
             application: spec.clone(),
             answers: answers.plain.clone(),
-            secret: secret.clone(),
-            secret_files: secret_files.clone(),
-            before: None,
+            store_secrets: spec.secrets_of_stores(&known).into_iter().filter_map(oldest).collect(),
+            // Pods of an application that an earlier release deployed stay as they are, unless the namespace demands it.
+            restricted: place.state.restricted
+                || place.ledger.versions().next().is_none_or(|last| last.record.restricted),
+            secret,
+            secret_files,
         };
-        record.before = what_stood_before(name, &record, standing)?;
+        known
+            .plain
+            .extend([(SECRETS.to_owned(), record.secret.clone()), (REGISTRY.to_owned(), place.registry.to_owned())]);
 
         let objects = ApplicationObjects {
             name,
-            spec,
+            record: &record,
             known: &known,
             files: &bundled.texts,
-            secret: &secret,
-            secret_files: &secret_files,
-            cluster: &standing.cluster,
+            cluster: &place.state.cluster,
         };
-        let of_stores = objects.stores();
-        let release = |release: String, chart: Vec<u8>, values: Vec<SecretString>| Release {
-            key: release.clone(),
-            name: release,
-            namespace: name.to_owned(),
-            tools: place.tools.clone(),
-            part: true,
-            chart,
-            values,
-            wait: true,
-            tries: 1,
-            pause: Duration::ZERO,
-            timeout: duration::or(&spec.within, START),
-            before: Vec::new(),
-            after: Vec::new(),
+        let (of_stores, of_services) = (objects.stores(), objects.services());
+        let mut add = |release: String, chart: Vec<u8>, values: Option<String>| {
+            let release = Release {
+                key: release.clone(),
+                name: release,
+                namespace: name.to_owned(),
+                tools: place.tools.clone(),
+                chart,
+                values: values.into_iter().map(SecretString::from).collect(),
+                wait: true,
+                tries: 1,
+                pause: Duration::ZERO,
+                timeout: duration::or(&spec.within, duration::START),
+                before: Vec::new(),
+                after: Vec::new(),
+            };
+            let digest = ReleaseDigest { name: release.name.clone(), digest: release.digest() };
+            delivery.releases.insert(release.name.clone(), release);
+            digest
         };
-        let packed = |release: &str, version: &str, objects: &[Value]| {
-            packed_objects(release, version, objects).map_err(unpacked)
-        };
-        let stores = match of_stores.is_empty() {
-            true => None,
+        let (mut store_releases, mut services) = (Vec::new(), Vec::new());
+        if !of_stores.is_empty() {
             // Without a version: a database is not touched because the services around it are new.
-            false => Some(release(stores(name), packed(&stores(name), "", &of_stores)?, Vec::new())),
-        };
-        let mut services = Vec::new();
+            store_releases.push(add(stores(name), packed(&stores(name), "", &of_stores)?, None));
+        }
         for chart in spec.charts.iter().filter(|chart| known.is_wanted(&chart.when)) {
             let archive = bundled.charts.get(&chart.name).cloned().unwrap_or_default();
-            let values = bundled.texts.get(&chart.values).map(|text| SecretString::from(known.plainly(text)));
-            services.push(release(of_chart(name, &chart.name), archive, values.into_iter().collect()));
+            let release = add(
+                of_chart(name, &chart.name),
+                archive,
+                bundled.texts.get(&chart.values).map(|text| known.plainly(text)),
+            );
+            if chart.store.is_some() { &mut store_releases } else { &mut services }.push(release);
         }
-        let values = SecretString::from(json!({ "kk": record }).to_string());
-        services.push(release(name.to_owned(), packed(name, &spec.version, &objects.services())?, vec![values]));
-        let migration = record.migration().map(|migrate| {
-            let job = job(name, "migrate", &record);
-            let object = objects.migration(migrate, &job, false);
-            (job, object)
-        });
-        Ok(Self { secrets, record, known, stores, services, migration })
+        // An earlier release of kk reads the record there, and then does not take the application for a new one.
+        services.push(add(
+            name.to_owned(),
+            packed(name, &spec.version, &of_services)?,
+            Some(json!({ "kk": record }).to_string()),
+        ));
+        delivery.objects = [of_stores, of_services].concat();
+        let version = Version { bundle, stores: store_releases, services, ..application::version(name, record) };
+        Ok(Self { version: Arc::new(version), delivery })
     }
 }
 
-/// The Job of a change: another change has another one.
-pub fn job(name: &str, what: &str, record: &VersionRecord) -> String {
-    format!("{name}-{what}-{}", record.before.as_ref().map_or(0, |before| before.revision))
+fn packed(release: &str, version: &str, objects: &[Value]) -> Result<Vec<u8>, JobError> {
+    packed_objects(release, version, objects)
+        .map_err(|error| JobError::internal("the application's objects cannot be packed", error))
 }
 
-fn unpacked(error: PackedObjectsError) -> JobError {
-    JobError::internal("the application's objects cannot be packed", error)
-}
-
-/// The secret answers. A password that nobody gave is the one that the running version has, or a new one.
-fn secret_answers(
-    answers: &Answers,
-    before: Option<&BTreeMap<String, SecretString>>,
-) -> Result<BTreeMap<String, SecretString>, JobError> {
-    let mut content = BTreeMap::new();
-    for (name, answer) in &answers.secret {
-        let kept = before.and_then(|before| before.get(name));
-        let value = match answer.as_ref().or(kept) {
-            Some(value) => value.clone(),
-            None => password()?,
-        };
-        content.insert(name.clone(), value);
+/// The values of the secret settings. A password that the site does not give is the one that is in use, or a new one.
+fn secret_values(answers: &Answers, Place { name, secrets, ledger, .. }: Place<'_>) -> Result<Values, JobError> {
+    let numbered = secrets.numbered(&format!("{name}-settings-"));
+    let mut values = Values::new();
+    for (setting, answer) in &answers.secret {
+        let of_store = ledger.credentials.get(setting).map(|credential| credential.secret.as_str());
+        let of_versions = ledger.versions().map(|version| version.record.secret.as_str());
+        // A version that was rolled back may have initialized a volume with its password.
+        let mut sources =
+            of_store.into_iter().chain(of_versions).chain(numbered.iter().rev().map(|(_, secret, _)| *secret));
+        let kept = answer.as_ref().or_else(|| sources.find_map(|secret| secrets.value(secret, setting)));
+        values.insert(setting.clone(), kept.map_or_else(password, |value| Ok(value.clone()))?);
     }
-    Ok(content)
+    Ok(values)
 }
 
 /// The vendor's files with secret answers in them, filled in.
-fn files_with_secrets(
-    bundled: &Bundled,
-    known: &KnownSettings,
-    answers: &BTreeMap<String, SecretString>,
-) -> BTreeMap<String, SecretString> {
-    let secret = |name: &str| answers.get(name).map(|value| value.expose_secret().to_owned());
+fn files_with_secrets(bundled: &Bundled, known: &KnownSettings, values: &Values) -> Values {
+    let secret = |name: &str| values.get(name).map(|value| value.expose_secret().to_owned());
     let sources = bundled.spec.parts().flat_map(|(_, one)| one.files.values());
     let texts = sources.filter_map(|source| Some((source, bundled.texts.get(source)?)));
     let hidden = texts.filter(|(_, text)| has_secret(text, known));
     hidden.map(|(source, text)| (secret_item(source), SecretString::from(known.with(text, secret)))).collect()
 }
 
-/// The last of the Secrets that are numbered behind this prefix.
-fn newest_secret<'s>(prefix: &str, standing: &'s InstalledApplication) -> Option<&'s str> {
-    let number = |name: &&String| name.strip_prefix(prefix).and_then(|number| number.parse::<u32>().ok());
-    standing.secrets.keys().filter(|name| number(name).is_some()).max_by_key(number).map(String::as_str)
-}
-
-/// The Secret that has this content already, or the next name: a Secret never changes, so that each version finds its own.
-fn secret_name(prefix: &str, standing: &InstalledApplication, content: &BTreeMap<String, SecretString>) -> String {
-    let same = |known: &BTreeMap<String, SecretString>| {
-        known.len() == content.len()
-            && known.iter().all(|(key, value)| {
-                content.get(key).is_some_and(|other| other.expose_secret() == value.expose_secret())
-            })
-    };
-    let own = || standing.secrets.iter().filter(|(name, _)| name.starts_with(prefix));
-    if let Some((known, _)) = own().find(|(_, known)| same(known)) {
-        return known.clone();
-    }
-    let numbers = own().filter_map(|(name, _)| name.strip_prefix(prefix)?.parse::<u32>().ok());
-    format!("{prefix}{}", numbers.max().unwrap_or_default().saturating_add(1))
-}
-
-fn secret_object(name: &str, secret: &str, content: &BTreeMap<String, SecretString>) -> SecretString {
-    let data: BTreeMap<&String, String> =
-        content.iter().map(|(key, value)| (key, BASE64.encode(value.expose_secret()))).collect();
-    let labels = json!({ INSTANCE: name, "kk.dev/settings": name });
-    let object = json!({
-        "apiVersion": "v1",
-        "kind": "Secret",
-        "metadata": { "name": secret, "labels": labels },
-        "immutable": true,
-        "type": "Opaque",
-        "data": data,
-    });
-    SecretString::from(object.to_string())
-}
-
-/// What this version follows: as its own record has it where it runs already or is on its way, else what runs now.
-///
-/// # Errors
-/// Another change did not come to its end.
-fn what_stood_before(
-    name: &str,
-    record: &VersionRecord,
-    standing: &InstalledApplication,
-) -> Result<Option<VersionBefore>, JobError> {
-    if let Some(change) = &standing.change {
-        let (version, way) = (&change.record.application.version, change.way);
-        let same = way == ChangeDirection::Forward && *version == record.application.version;
-        if same || change.record.before.is_none() {
-            return Ok(change.record.before.clone());
-        }
-        let message = match way {
-            ChangeDirection::Forward => {
-                format!("a change of {name} to {version} did not come to its end; nothing was changed")
-            }
-            ChangeDirection::Back => {
-                format!("the way of {name} back from {version} did not come to its end; nothing was changed")
-            }
-        };
-        let on = format!("kk app rollback {name} finishes the way back");
-        let error = JobError::new(Kind::Preflight, message).hint(on);
-        return Err(match way {
-            ChangeDirection::Forward => error.hint(format!("or deploy {version} again")),
-            ChangeDirection::Back => error,
-        });
-    }
-    let Some((revision, runs)) = standing.runs() else { return Ok(None) };
-    if runs.is_like(record) {
-        return Ok(runs.before.clone());
-    }
-    let newer = runs.application.version != record.application.version;
-    let backs_up = newer && record.application.migrate.as_ref().is_some_and(|migrate| migrate.backup.is_some());
-    let charts = runs.application.charts.iter().filter_map(|chart| {
-        let release = of_chart(name, &chart.name);
-        let newest = standing.releases.get(&(name.to_owned(), release.clone()))?;
-        Some((release, newest.revision))
-    });
-    Ok(Some(VersionBefore {
-        version: runs.application.version.clone(),
-        revision: revision.number,
-        charts: charts.collect(),
-        backup: backs_up.then(|| format!("before-{}-from-{}", record.application.version, revision.number)),
-    }))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::application::answers::{self, GivenAnswers};
-    use crate::application::{ApplicationSpec, sample};
-    use crate::install::application::{PendingChange, Revision};
+    use crate::application::answers::{self, GivenAnswer, GivenAnswers};
+    use crate::application::{Setting, sample};
     use crate::install::release::HelmHome;
 
-    fn bundled(version: &str) -> Bundled {
+    fn prepared(change: impl FnOnce(&mut Bundled), secrets: &Secrets) -> PreparedVersion {
         let sample = sample::sample();
-        let spec = ApplicationSpec { version: version.into(), ..sample.spec };
-        Bundled { name: "shop".into(), spec, texts: sample.files, charts: BTreeMap::new() }
-    }
-
-    fn answers(bundled: &Bundled, domain: &str) -> Answers {
-        let given = GivenAnswers::from([("domain".to_owned(), answers::GivenAnswer::Text(domain.into()))]);
-        answers::complete(&bundled.spec.settings, &given, |_| Ok::<_, ()>(String::new())).unwrap()
-    }
-
-    fn of(bundled: &Bundled, domain: &str, standing: &InstalledApplication) -> Result<PreparedVersion, JobError> {
-        let place = Place { tools: &Tools::on_control_plane(HelmHome::Applications), registry: "" };
-        PreparedVersion::of("shop", bundled, &answers(bundled, domain), standing, place)
-    }
-
-    fn prepared(version: &str, domain: &str, standing: &InstalledApplication) -> Result<PreparedVersion, JobError> {
-        of(&bundled(version), domain, standing)
-    }
-
-    /// The cluster once this was installed.
-    fn after(prepared: &PreparedVersion, mut standing: InstalledApplication) -> InstalledApplication {
-        let text = |value: &Value| String::from_utf8(BASE64.decode(value.as_str().unwrap()).unwrap()).unwrap();
-        for (name, object) in &prepared.secrets {
-            let object: Value = serde_json::from_str(object.expose_secret()).unwrap();
-            let data = object["data"].as_object().unwrap().iter().map(|(key, value)| (key.clone(), text(value).into()));
-            standing.secrets.insert(name.clone(), data.collect());
-        }
-        standing.revisions.iter_mut().for_each(|one| one.status = "superseded".into());
-        let (number, status) = (standing.revisions.len() as u32 + 1, "deployed".into());
-        let record = Some(prepared.record.clone());
-        standing.revisions.push(Revision { number, status, made: String::new(), record });
-        standing
+        let mut bundled =
+            Bundled { name: "shop".into(), spec: sample.spec, texts: sample.files, charts: BTreeMap::new() };
+        change(&mut bundled);
+        let given = GivenAnswers::from([("domain".to_owned(), GivenAnswer::Text("shop.example".into()))]);
+        let answers = answers::complete(&bundled.spec.settings, &given, |_| Ok::<_, ()>(String::new())).unwrap();
+        let (tools, state, ledger) =
+            (Tools::on_control_plane(HelmHome::Applications), ClusterState::default(), Ledger::default());
+        let place = Place { name: "shop", tools: &tools, registry: "", state: &state, secrets, ledger: &ledger };
+        PreparedVersion::of(&bundled, None, &answers, place).unwrap()
     }
 
     #[test]
-    fn a_second_run_is_the_first_one_again_and_a_new_version_knows_the_old_one() {
-        let first = prepared("1", "a.example", &InstalledApplication::default()).unwrap();
-        assert_eq!((first.record.secret.as_str(), first.record.before.is_none()), ("shop-settings-1", true));
-        let standing = after(&first, InstalledApplication::default());
-        let again = prepared("1", "a.example", &standing).unwrap();
-        // The password is the one that was made first.
-        let objects = |one: &PreparedVersion| {
-            one.secrets.iter().map(|(_, object)| object.expose_secret().to_owned()).collect::<Vec<_>>()
-        };
-        assert_eq!(objects(&again), objects(&first));
-        let values = |one: &PreparedVersion| {
-            one.services.iter().map(|one| one.values[0].expose_secret().to_owned()).collect::<Vec<_>>()
-        };
-        assert_eq!(values(&again), values(&first));
+    fn a_second_run_has_the_password_and_the_releases_of_the_first() {
+        let first = prepared(|_| (), &Secrets::default());
+        let again = prepared(|_| (), &first.delivery.values);
+        assert_eq!((first.delivery.secrets.len(), again.delivery.secrets.len()), (2, 0));
+        assert_eq!((&again.version.stores, &again.version.services), (&first.version.stores, &first.version.services));
+    }
 
-        let second = prepared("2", "a.example", &standing).unwrap();
-        let before = second.record.before.clone().unwrap();
-        assert_eq!((before.version.as_str(), before.revision), ("1", 1));
+    #[test]
+    fn a_new_secret_setting_leaves_the_store_alone() {
+        let first = prepared(|_| (), &Secrets::default());
+        let setting = Setting { name: "apiKey".into(), secret: true, ..Setting::default() };
+        let second = prepared(|bundled| bundled.spec.settings.push(setting), &first.delivery.values);
+        assert_eq!(second.version.record.secret, "shop-settings-2");
         assert_eq!(
-            (before.backup.as_deref(), second.migration.as_ref().unwrap().0.as_str()),
-            (Some("before-2-from-1"), "shop-migrate-1")
+            (&second.version.stores, &second.version.credentials),
+            (&first.version.stores, &first.version.credentials)
         );
-        assert_eq!(second.record.secret, "shop-settings-1");
-        let standing = after(&second, standing);
-        assert_eq!(prepared("2", "a.example", &standing).unwrap().record.before, Some(before));
-        // Another answer needs no migration, and has a way back too.
-        let other = prepared("2", "b.example", &standing).unwrap();
-        assert_eq!((other.migration.is_none(), other.record.before.unwrap().revision), (true, 2));
-    }
-
-    #[test]
-    fn data_that_was_left_keeps_its_passwords() {
-        let first = prepared("1", "a.example", &InstalledApplication::default()).unwrap();
-        let mut removed = after(&first, InstalledApplication::default());
-        removed.revisions.clear();
-        let again = prepared("2", "a.example", &removed).unwrap();
-        assert_eq!(again.secrets[0].0, "shop-settings-1");
-        assert_eq!(again.secrets[0].1.expose_secret(), first.secrets[0].1.expose_secret());
-    }
-
-    #[test]
-    fn no_change_begins_over_one_that_was_cut_off() {
-        let first = prepared("1", "a.example", &InstalledApplication::default()).unwrap();
-        let mut standing = after(&first, InstalledApplication::default());
-        let second = prepared("2", "a.example", &standing).unwrap();
-        standing.change =
-            Some(PendingChange { way: ChangeDirection::Forward, record: second.record.clone(), with_data: false });
-        assert_eq!(prepared("2", "a.example", &standing).unwrap().record.before, second.record.before);
-        let refused = prepared("3", "a.example", &standing).err().unwrap().to_string();
-        assert!(refused.contains("a change of shop to 2 did not come to its end"), "{refused}");
-        standing.change = Some(PendingChange { way: ChangeDirection::Back, record: second.record, with_data: true });
-        assert!(prepared("2", "a.example", &standing).is_err());
     }
 
     #[test]
     fn files_with_passwords_are_in_a_secret_of_their_own() {
-        let first = prepared("1", "a.example", &InstalledApplication::default()).unwrap();
-        let item = |place: usize, name: &str| {
-            let object: Value = serde_json::from_str(first.secrets[place].1.expose_secret()).unwrap();
-            assert_eq!(object["data"].as_object().unwrap().len(), 1);
-            String::from_utf8(BASE64.decode(object["data"][name].as_str().unwrap()).unwrap()).unwrap()
-        };
-        assert_eq!(item(1, &secret_item("db.conf")), format!("password={}\n", item(0, "dbPassword")));
-        // A new file leaves those alone that need the password: a database is not started again for it.
-        let standing = after(&first, InstalledApplication::default());
-        let mut next = bundled("2");
-        next.texts.insert("db.conf".into(), "new={{dbPassword}}\n".into());
-        let next = of(&next, "a.example", &standing).unwrap();
-        let names = |one: &PreparedVersion| one.secrets.iter().map(|(name, _)| name.clone()).collect::<Vec<_>>();
-        assert_eq!(names(&next), ["shop-settings-1", "shop-files-2"]);
+        let first = prepared(|_| (), &Secrets::default());
+        let value =
+            |secret: &str, key: &str| first.delivery.values.value(secret, key).unwrap().expose_secret().to_owned();
+        assert_eq!(
+            value("shop-files-1", &secret_item("db.conf")),
+            format!("password={}\n", value("shop-settings-1", "dbPassword"))
+        );
+        let change =
+            |bundled: &mut Bundled| drop(bundled.texts.insert("db.conf".into(), "new={{dbPassword}}\n".into()));
+        let record = prepared(change, &first.delivery.values).version.record.clone();
+        assert_eq!([record.secret, record.secret_files], ["shop-settings-1", "shop-files-2"]);
     }
 }

@@ -1,21 +1,77 @@
-//! The cluster that a command about applications works on: one that `kk` installed, by way of its control planes, or any other, by its kubeconfig.
+//! The cluster that an application is on: one that `kk` installed, through its control planes, or any other, through its kubeconfig.
 
 use std::path::PathBuf;
 
-use super::{ask, look};
 use crate::cluster::Cluster;
 use crate::event::Events;
-use crate::host::Machine;
-use crate::install::application::InstalledApplication;
 use crate::install::release::{HelmHome, Tools};
 use crate::jobs::bundle::acceptance::Demand;
 use crate::jobs::other_cluster::{self, ClientPrograms, WhichCluster};
-use crate::jobs::site::hosts_claim::{this_machine, who_answers};
+use crate::jobs::site::hosts_claim::{beside_others, this_machine, who_answers};
 use crate::jobs::site::{ChangeOptions, ConnectOptions, Connected, Hosts, Site, on_this_machine};
 use crate::jobs::{JobError, Kind};
+use crate::kube::{Application, Kubectl, Snapshot};
+use crate::ledger::{Failure, Ledger, Observed};
 use crate::run::Command;
 
-/// A cluster whose hosts are this run's alone.
+/// The hosts on which kubectl can run.
+#[derive(Clone, Copy)]
+pub struct Api<'a> {
+    pub cluster: &'a Cluster,
+    pub hosts: &'a Hosts,
+    pub tools: &'a Tools,
+}
+
+/// An application as a plan needs it.
+pub struct Opened {
+    pub application: Application,
+    pub ledger: Ledger,
+    /// False if the cluster has no trace of it.
+    pub exists: bool,
+    pub observed: Observed,
+    pub snapshot: Snapshot,
+}
+
+impl Api<'_> {
+    /// The result of the first host that gets an answer.
+    pub async fn ask<T>(
+        self,
+        namespace: &str,
+        ask: impl AsyncFn(Kubectl) -> Result<T, Failure>,
+    ) -> Result<T, JobError> {
+        let mut said = Vec::new();
+        for host in self.cluster.control_planes() {
+            let Some(machine) = self.hosts.get(&host.name) else { continue };
+            match ask(Kubectl::new(machine.clone(), self.tools.clone(), namespace)).await {
+                Ok(answer) => return Ok(answer),
+                Err(failure) if failure.hint.is_some() => return Err(failure.into()),
+                Err(failure) => said.push(format!("{}: {failure}", host.name)),
+            }
+        }
+        let error = JobError::new(Kind::Host, "the applications of the cluster cannot be read").details(said);
+        Err(error.hint(match self.cluster.is_of_kubeconfig() {
+            true => "the account of the kubeconfig needs the ClusterRole admin in the application's namespace",
+            false => "kk status shows whether the API answers",
+        }))
+    }
+
+    /// Reads an application's ledger.
+    pub async fn load(self, name: &str, events: &Events) -> Result<(Application, Option<Ledger>), JobError> {
+        self.ask(name, async |kubectl| Application::load(kubectl, events.clone()).await).await
+    }
+
+    /// Reads an application's ledger, and brings it up to date with what the cluster reports.
+    pub async fn open(self, name: &str, events: &Events) -> Result<Opened, JobError> {
+        let (mut application, ledger) = self.load(name, events).await?;
+        application.kubectl.be_patient();
+        let (exists, mut ledger) = (ledger.is_some(), ledger.unwrap_or_default());
+        let (observed, snapshot) = application.observed(&ledger).await?;
+        ledger.reconcile(&observed);
+        Ok(Opened { application, ledger, exists, observed, snapshot })
+    }
+}
+
+/// A cluster whose site this run has locked.
 pub struct ReachedCluster {
     pub cluster: Cluster,
     pub connected: Connected,
@@ -41,66 +97,77 @@ impl ReachedCluster {
             WhichCluster::Kubeconfig(_) => {
                 let site = Site::open(&cluster)?;
                 let lock = site.lock(command)?;
-                let tools = other_cluster::tools(&cluster, &site, &ClientPrograms::find(&site)?)?;
+                let find = if command == Command::AppBackup { ClientPrograms::to_look } else { ClientPrograms::find };
+                let tools = other_cluster::tools(&cluster, &site, &find(&site)?)?;
                 (this_machine(&cluster, site, lock, change, events), tools)
             }
         };
         Ok(Self { cluster, connected, tools })
     }
 
-    /// An application as the cluster has it, and the host that told of it.
-    pub async fn look(&self, name: &str) -> Result<(String, InstalledApplication), JobError> {
-        look(&self.cluster, &self.connected.hosts, &self.tools, name).await
+    /// For a backup that changes nothing. It does not keep others from working on the hosts.
+    pub async fn to_read(cluster: Cluster, connect: &ConnectOptions, events: &Events) -> Result<Self, JobError> {
+        let site = Site::of_cluster(&cluster)?;
+        let lock = site.lock(Command::AppBackup)?;
+        let (hosts, _) = site.reach(&cluster, &cluster.control_planes(), connect).await?;
+        let connected = beside_others(&cluster, site, lock, hosts, connect.clone(), events.clone()).await?;
+        Ok(Self { cluster, connected, tools: Tools::on_control_plane(HelmHome::Applications) })
+    }
+
+    pub fn api(&self) -> Api<'_> {
+        Api { cluster: &self.cluster, hosts: &self.connected.hosts, tools: &self.tools }
+    }
+
+    /// Opens an application that must exist.
+    pub async fn open(&self, name: &str) -> Result<Opened, JobError> {
+        let opened = self.api().open(name, &self.connected.events).await?;
+        if opened.exists { Ok(opened) } else { Err(super::not_there(name)) }
     }
 }
 
-/// A cluster that is only looked at.
+/// A cluster that is only read.
 pub struct Seen {
     pub cluster: Cluster,
-    hosts: Hosts,
-    pub tools: Tools,
+    pub site: Site,
+    pub hosts: Hosts,
+    tools: Tools,
 }
 
 impl Seen {
     /// Connects, and changes nothing.
     pub async fn by(which: &WhichCluster, connect: &ConnectOptions) -> Result<Self, JobError> {
         let cluster = which.read()?;
-        let (hosts, tools) = match which {
+        let (site, hosts, tools) = match which {
             WhichCluster::File(_) => {
                 let site = Site::of_cluster(&cluster)?;
-                let (hosts, _) = site.reach(&cluster, &cluster.control_planes(), connect).await?;
-                (hosts, Tools::on_control_plane(HelmHome::Applications))
+                let mut wanted = cluster.control_planes();
+                wanted.extend(
+                    cluster
+                        .host(&cluster.spec.backups.host)
+                        .filter(|host| wanted.iter().all(|one| one.name != host.name)),
+                );
+                let (hosts, _) = site.reach(&cluster, &wanted, connect).await?;
+                (site, hosts, Tools::on_control_plane(HelmHome::Applications))
             }
             WhichCluster::Kubeconfig(_) => {
                 let site = Site::open(&cluster)?;
-                (on_this_machine(&cluster), other_cluster::tools(&cluster, &site, &ClientPrograms::to_look(&site)?)?)
+                let tools = other_cluster::tools(&cluster, &site, &ClientPrograms::to_look(&site)?)?;
+                (site, on_this_machine(&cluster), tools)
             }
         };
-        Ok(Self { cluster, hosts, tools })
+        Ok(Self { cluster, site, hosts, tools })
     }
 
-    /// An application as the cluster has it.
-    pub async fn look(&self, name: &str) -> Result<InstalledApplication, JobError> {
-        Ok(look(&self.cluster, &self.hosts, &self.tools, name).await?.1)
-    }
-
-    /// What the first host that answers prints for a script.
-    pub async fn ask(&self, script: &str) -> Result<String, JobError> {
-        Ok(ask(&self.cluster, &self.hosts, script, |text| Some(text.to_owned())).await?.1)
+    pub fn api(&self) -> Api<'_> {
+        Api { cluster: &self.cluster, hosts: &self.hosts, tools: &self.tools }
     }
 }
 
 /// What is demanded of the application's bundle: by the cluster file, or by keys that were named.
 pub fn demand(which: &WhichCluster, cluster: &Cluster, keys: &[PathBuf], events: &Events) -> Result<Demand, JobError> {
     match which {
-        // Of an application, the version that runs says what is older.
+        // The ledger says whether the bundle of an application is older.
         WhichCluster::File(_) => Demand::of_site(cluster, true, events),
         WhichCluster::Kubeconfig(_) => Demand::of_named_keys(cluster, keys, events),
     }
-}
-
-/// The machine of this name.
-pub fn machine(connected: &Connected, host: &str) -> Result<std::sync::Arc<dyn Machine>, JobError> {
-    let machine = connected.hosts.get(host).cloned();
-    machine.ok_or_else(|| JobError::new(Kind::Host, format!("{host} is not connected")))
 }

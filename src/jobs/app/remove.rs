@@ -1,46 +1,55 @@
-//! `kk app remove`: an application goes; its volumes stay unless they are to go too.
+//! `kk app remove`: uninstalls the releases of an application. Its volumes, Secrets and ledger stay, unless the data is to be deleted too.
 
 use super::approval::approved;
-use super::reached::ReachedCluster;
-use super::{AppChangeOptions, AppOutcome, not_there, refuse_name};
+use super::change::{carry_out, refused, stages};
+use super::reached::{Opened, ReachedCluster};
+use super::{AppChangeOptions, AppOutcome, refuse_name, schedule};
 use crate::event::Events;
-use crate::install::application::AtSite;
-use crate::jobs::JobError;
-use crate::plan;
+use crate::jobs::{JobError, Kind};
+use crate::kube::Snapshot;
+use crate::ledger::{Run, plan};
 use crate::run::Command;
 use crate::say;
 
-const COMMAND: Command = Command::AppRemove;
-
-/// Finds it, asks, removes it. `data`: with its volumes.
+/// Plans, asks, and removes it. `data`: with its volumes.
 pub async fn run(options: AppChangeOptions, data: bool, events: Events) -> Result<AppOutcome, JobError> {
     let AppChangeOptions { cluster: which, name, change } = options;
     refuse_name(&name)?;
     let cluster = which.read()?;
     approved(&cluster, &change.intent)?;
-    let reached = ReachedCluster::to_change(&which, cluster, COMMAND, &change, &events).await?;
-    let (lead, standing) = reached.look(&name).await?;
-    let ReachedCluster { cluster, connected, tools } = reached;
-    if standing.secrets.is_empty() {
-        return Err(not_there(&name));
-    }
-    let site = AtSite { name: &name, tools: &tools };
-    let plan = plan::application::remove(&cluster, &lead, site, &standing, data);
-    let changes = connected.would_change(&plan);
-    if let Some(text) = change.shown(COMMAND.about(&name), &cluster, &[&plan], None, changes).await? {
-        return Ok(AppOutcome { run: None, text });
-    }
-    change.agree(&match data {
+    let reached = ReachedCluster::to_change(&which, cluster, Command::AppRemove, &change, &events).await?;
+    let Opened { application, mut ledger, observed, .. } = reached.open(&name).await?;
+    reached.connected.site.add_bundles(&name, &mut ledger)?;
+    let plan = plan::remove(&ledger, data)
+        .map_err(|refusal| refused(format!("{name} cannot be removed"), &name, &ledger, &refusal))?;
+    let claims: Vec<&str> = observed.volumes.keys().map(String::as_str).collect();
+    let volumes = if claims.is_empty() { "-".to_owned() } else { claims.join(", ") };
+    let about = match data {
         true => say!(
-            "This removes {name} with ALL ITS DATA: volumes, backups, and everything else in the namespace {name}.\nRemove it?",
-            "将删除 {name} 及其全部数据：卷、备份，以及命名空间 {name} 里的其他所有内容。\n确定删除吗？"
+            "This removes {name} with ALL ITS DATA: everything in the namespace {name}, and these volumes with the backups on them: {volumes}\nBackups outside the cluster are kept.\n",
+            "将删除 {name} 及其全部数据：命名空间 {name} 中的所有内容，以及这些卷和其中的备份：{volumes}\n集群之外的备份会保留。\n"
         ),
         false => say!(
-            "This removes {name}. Its volumes stay, with their data and backups.\nRemove it?",
-            "将删除 {name}，保留它的卷、数据和备份。\n确定删除吗？"
+            "This removes {name}. Its Secrets are kept, and so are these volumes, with their data and backups: {volumes}\n",
+            "将删除 {name}，保留它的 Secret，以及这些卷和其中的数据、备份：{volumes}\n"
         ),
-    })?;
-    let run = connected.run(COMMAND.about(&name)).execute(&plan).await?;
-    connected.site.forget_application(&name)?;
-    Ok(AppOutcome { run: Some(run), text: String::new() })
+    };
+    let stages = schedule::removed_first(&reached, &application, stages(&reached, &name, &plan));
+    let (kubectl, mut stored) = (application.kubectl.clone(), application.stored.clone());
+    let shown = (stages, about, say!("Remove it?", "确定删除吗？"));
+    let outcome = carry_out(&reached, Command::AppRemove, &change, shown, Run::new(application, ledger, plan)).await?;
+    if outcome.run.is_none() || data {
+        return Ok(outcome);
+    }
+    if stored.archives.schedule.is_some() {
+        stored.update_archives(&kubectl, |log| (log.schedule, log.failure) = (None, None)).await?;
+    }
+    let snapshot = Snapshot::take(&kubectl).await?;
+    let deleted: Vec<String> =
+        claims.into_iter().filter(|claim| !snapshot.has_claim(claim)).map(str::to_owned).collect();
+    if deleted.is_empty() {
+        return Ok(outcome);
+    }
+    Err(JobError::new(Kind::Host, format!("{name} was removed, but a hook or an operator has deleted volumes"))
+        .details(deleted))
 }

@@ -2,8 +2,11 @@
 
 use std::path::{Path, PathBuf};
 
+use secrecy::ExposeSecret;
+
 use crate::application::Setting;
-use crate::application::answers::{self, Answers, GivenAnswers};
+use crate::application::answers::{self, Answers, GivenAnswer, GivenAnswers};
+use crate::backup::archive::Header;
 use crate::cluster::Cluster;
 use crate::disk::{self, DocumentKind};
 use crate::event::{Event, Events};
@@ -42,13 +45,28 @@ pub fn unasked(path: &Path, given: &GivenAnswers, settings: &[Setting]) -> Vec<S
     told.collect()
 }
 
-/// All answers, with those that files have.
+/// All answers, with those that files have. A `backup` answers what the file does not.
 ///
 /// # Errors
 /// A question has no answer yet, or a file cannot be read.
-pub fn complete(path: &Path, settings: &[Setting], events: &Events) -> Result<Answers, JobError> {
-    let given = given(path, settings)?;
+pub fn complete(
+    path: &Path,
+    settings: &[Setting],
+    backup: Option<&Header>,
+    events: &Events,
+) -> Result<Answers, JobError> {
+    let mut given = given(path, settings)?;
     unasked(path, &given, settings).into_iter().for_each(|message| events.emit(Event::Warning { message }));
+    for setting in settings {
+        let plain = backup.and_then(|backup| backup.answers.get(&setting.name)).filter(|_| !setting.secret).cloned();
+        let secret = backup.and_then(|backup| backup.secrets.get(&setting.name)).filter(|_| setting.secret);
+        let saved = plain
+            .filter(|text| answers::unfit(setting, text).is_none())
+            .or(secret.map(|secret| secret.0.expose_secret().to_owned()));
+        if let Some(saved) = saved {
+            given.entry(setting.name.clone()).or_insert(GivenAnswer::Text(saved));
+        }
+    }
     let unanswered = answers::unanswered(settings, &given);
     if !unanswered.is_empty() {
         let questions = unanswered.iter().map(|one| format!("{}: {}", one.name, answers::question(one)));

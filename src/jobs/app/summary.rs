@@ -1,215 +1,299 @@
-//! A change of an application in a few lines, for whoever approves it.
+//! What a plan does to an application and its data, in a few lines for whoever approves it. Every line follows from the plan.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt::Write as _;
 
-use super::prepared::PreparedVersion;
 use crate::application::answers::default_of;
-use crate::application::fill::KnownSettings;
-use crate::application::{Back, Service};
-use crate::install::application::{InstalledApplication, Resized, VersionRecord};
+use crate::application::{Back, VersionRecord};
+use crate::install::application::Resized;
 use crate::language::Language;
+use crate::ledger::{Action, Ledger, Plan};
+use crate::plan::application::keys;
+use crate::{printable, quantity};
 
-/// The words of a summary. A plan has English ones whoever saves it: it is held against another one later.
-pub struct SummaryWords {
-    new_here: &'static str,
-    new: &'static str,
-    gone: &'static str,
-    change: &'static str,
-    settings: &'static str,
-    same: &'static str,
-    others: &'static str,
-    volume: &'static str,
-    stays: &'static str,
-    migrate: &'static str,
-    backup: &'static str,
-    no_backup: &'static str,
-    back: &'static str,
-    restore: &'static str,
-    command: &'static str,
-    never: &'static str,
-    compatible: &'static str,
-    default: &'static str,
-    /// Of a default: before, now, and the answer here.
-    changed: [&'static str; 3],
-}
+/// Lines in one language. A saved plan has English ones, because it is compared with another plan later.
+struct Lines(Language, String);
 
-pub const ENGLISH: SummaryWords = SummaryWords {
-    new_here: "new at this site",
-    new: "new     ",
-    gone: "gone    ",
-    change: "change  ",
-    settings: "its settings",
-    same: "same    ",
-    others: "others",
-    volume: "volume  ",
-    stays: "it cannot become smaller again",
-    migrate: "migrate ",
-    backup: "after a backup of ",
-    no_backup: "without a backup",
-    back: "back    ",
-    restore: "the backup is restored. The services stand still from the backup until the new version runs; what is written \
-              after that is lost",
-    command: "a command of the new version brings the data back",
-    never: "THERE IS NO WAY BACK after the migration",
-    compatible: "the version before works with the new data",
-    default: "default ",
-    changed: ["the vendor has changed it from", "to", "here it is"],
-};
-
-const CHINESE: SummaryWords = SummaryWords {
-    new_here: "首次安装",
-    new: "新增",
-    gone: "移除",
-    change: "变更",
-    settings: "设置有变化",
-    same: "不变",
-    others: "个服务",
-    volume: "卷",
-    stays: "之后不能再缩小",
-    migrate: "数据迁移",
-    backup: "迁移前先备份 ",
-    no_backup: "不备份",
-    back: "回滚方式",
-    restore: "恢复备份。从备份开始到新版本启动，服务停止；新版本启动之后写入的数据会丢失",
-    command: "由新版本的命令撤销迁移",
-    never: "迁移之后无法回滚！",
-    compatible: "旧版本可以直接使用新数据",
-    default: "默认值",
-    changed: ["供应商把它从", "改为", "本现场的值是"],
-};
-
-impl SummaryWords {
-    /// Those of the language that is spoken.
-    pub fn spoken() -> &'static Self {
-        if Language::spoken() == Language::Chinese { &CHINESE } else { &ENGLISH }
-    }
-
-    /// What going back takes, decided before anybody approves.
-    fn of(&self, back: Option<Back>) -> &'static str {
-        match back {
-            Some(Back::Restore) => self.restore,
-            Some(Back::Command) => self.command,
-            Some(Back::Never) => self.never,
-            Some(Back::Compatible) | None => self.compatible,
-        }
+impl Lines {
+    fn add(&mut self, english: String, chinese: String) {
+        self.1 += &if self.0 == Language::Chinese { chinese } else { english };
+        self.1.push('\n');
     }
 }
 
-/// What changes of the version that runs. `notes`: what the vendor says of it.
-pub fn summary(
-    name: &str,
-    prepared: &PreparedVersion,
-    standing: &InstalledApplication,
-    notes: Option<&str>,
-    words: &SummaryWords,
-) -> String {
-    let record = &prepared.record;
-    let runs = standing.runs().map(|(_, runs)| runs);
-    let version = &record.application.version;
-    let mut text = match runs {
-        Some(runs) => format!("{name} {} → {version}\n", runs.application.version),
-        None => format!("{name} {version}, {}\n", words.new_here),
+/// Adds a line in the language of `lines`.
+macro_rules! say {
+    ($english:literal, $chinese:literal, $lines:expr) => {
+        $lines.add(format!($english), format!($chinese))
     };
-    let before = runs.map(|runs| services(runs, &runs.known(name)));
-    let (before, now) = (before.unwrap_or_default(), services(record, &prepared.known));
-    let mut same = 0;
-    for service in before.keys().chain(now.keys()).collect::<BTreeSet<_>>() {
-        let _ = match (before.get(service), now.get(service)) {
-            (None, Some(new)) => writeln!(text, "  {} {service}: {}", words.new, new.image),
-            (Some(_), None) => writeln!(text, "  {} {service}", words.gone),
-            (Some(old), Some(new)) if old.image != new.image => {
-                writeln!(text, "  {} {service}: {} → {}", words.change, old.image, new.image)
-            }
-            (Some(old), Some(new)) if old != new => writeln!(text, "  {} {service}: {}", words.change, words.settings),
-            _ => {
-                same += 1;
-                Ok(())
-            }
-        };
+}
+
+/// The summary of a deployment. `notes`: what the vendor says about the version.
+pub fn deployment(language: Language, name: &str, ledger: &Ledger, plan: &Plan, notes: Option<&str>) -> String {
+    let mut lines = Lines(language, String::new());
+    let Some(record) = plan.version.as_ref().map(|version| &version.record) else { return lines.1 };
+    let (version, previous) = (&record.application.version, ledger.current().map(|current| &current.version.record));
+    match previous.map(|previous| &previous.application.version) {
+        Some(from) if ledger.removed => {
+            say!("{name} {version}, on the kept data of {from}", "{name} {version}，使用 {from} 保留的数据", lines)
+        }
+        Some(from) => say!("{name} {from} → {version}", "{name} {from} → {version}", lines),
+        None if ledger.data.exists && ledger.data.newest().is_none() => {
+            say!(
+                "{name} {version}, on kept data of an UNKNOWN version",
+                "{name} {version}，使用保留的数据，其版本未知",
+                lines
+            );
+        }
+        None => say!("{name} {version}, new at this site", "{name} {version}，首次安装", lines),
     }
-    if same > 0 {
-        let _ = writeln!(text, "  {} {same} {}", words.same, words.others);
+    components(&mut lines, name, previous.filter(|_| !ledger.removed), record);
+    if let Some(previous) = previous {
+        settings(&mut lines, name, previous, record);
     }
-    for one in runs.map(|runs| Resized::between(name, runs, record)).unwrap_or_default() {
-        let (from, to) = (one.from.size, one.to.size);
-        let _ = writeln!(text, "  {} {}: {from} → {to}; {}", words.volume, one.name, words.stays);
-    }
-    if let Some(migrate) = record.migration().filter(|_| record.before.is_some()) {
-        let backup = migrate.backup.as_ref().map(|backup| format!("{}{}", words.backup, backup.store));
-        let _ = writeln!(text, "  {} {}", words.migrate, backup.as_deref().unwrap_or(words.no_backup));
-        let _ = writeln!(text, "  {} {}", words.back, words.of(migrate.back));
-    }
-    if let Some(runs) = runs {
-        text += &defaults(runs, record, words);
+    if ledger.data.exists {
+        data(&mut lines, plan, previous, record);
     }
     for line in notes.unwrap_or_default().lines().take(40) {
-        let _ = writeln!(text, "  | {line}");
+        lines.1 += &format!("  | {line}\n");
     }
-    text
+    lines.1
 }
 
-/// The services and stores that a site has of a version.
-fn services(record: &VersionRecord, known: &KnownSettings) -> BTreeMap<String, Service> {
-    let wanted = record.application.parts().filter(|(_, one)| known.is_wanted(&one.when));
-    wanted.map(|(name, one)| (name.clone(), one.clone())).collect()
+/// Name → image or chart version, and everything else that defines it.
+fn parts(name: &str, record: &VersionRecord) -> BTreeMap<String, (String, String)> {
+    let (spec, known) = (&record.application, record.known(name));
+    let services = spec.parts().filter(|(_, one)| known.is_wanted(&one.when));
+    let services = services.map(|(name, one)| (name.clone(), (one.image.clone(), known.plainly(&format!("{one:?}")))));
+    let charts = spec.charts.iter().filter(|chart| known.is_wanted(&chart.when));
+    services
+        .chain(charts.map(|chart| (format!("chart/{}", chart.name), (chart.version.clone(), String::new()))))
+        .collect()
 }
 
-/// Defaults that the vendor has changed, where the site relies on them or has another answer.
-fn defaults(runs: &VersionRecord, record: &VersionRecord, words: &SummaryWords) -> String {
-    let mut text = String::new();
-    for setting in &record.application.settings {
-        let former = runs.application.settings.iter().find(|one| one.name == setting.name);
-        let (Some(then), Some(now)) = (former.and_then(default_of), default_of(setting)) else { continue };
-        let here = record.answers.get(&setting.name).cloned().unwrap_or_default();
-        if then != now {
-            let ([from, to, is], name) = (words.changed, &setting.name);
-            let _ = writeln!(text, "  {} {name}: {from} {then:?} {to} {now:?}; {is} {here:?}", words.default);
+fn components(lines: &mut Lines, name: &str, previous: Option<&VersionRecord>, record: &VersionRecord) {
+    let (before, now) = (previous.map(|previous| parts(name, previous)).unwrap_or_default(), parts(name, record));
+    let mut same = 0;
+    for part in before.keys().chain(now.keys()).collect::<BTreeSet<_>>() {
+        match (before.get(part), now.get(part)) {
+            (None, Some((new, _))) => say!("  new      {part}: {new}", "  新增 {part}: {new}", lines),
+            (Some(_), None) => say!("  removed  {part}; its volumes are kept", "  移除 {part}，保留它的卷", lines),
+            (Some((old, _)), Some((new, _))) if old != new => {
+                say!("  changed  {part}: {old} → {new}", "  变更 {part}: {old} → {new}", lines)
+            }
+            (old, new) if old != new => say!("  changed  {part}: its configuration", "  变更 {part}: 配置", lines),
+            _ => same += 1,
         }
     }
-    text
+    if same > 0 {
+        say!("  same     images and fields of {same} others", "  不变 其他 {same} 个组件的镜像和字段", lines);
+    }
+}
+
+fn settings(lines: &mut Lines, name: &str, previous: &VersionRecord, record: &VersionRecord) {
+    for Resized { name, from, to, .. } in Resized::between(name, previous, record) {
+        let (from, to) = (from.size, to.size);
+        say!(
+            "  volume   {name}: {from} → {to}; it cannot shrink again",
+            "  卷 {name}: {from} → {to}，之后不能缩小",
+            lines
+        );
+    }
+    for setting in &record.application.settings {
+        let value = |record: &VersionRecord| record.answers.get(&setting.name).map(|value| printable::value(value));
+        let former = previous.application.settings.iter().find(|one| one.name == setting.name);
+        let name = &setting.name;
+        match (value(previous), value(record), former.and_then(default_of).zip(default_of(setting))) {
+            (Some(old), Some(new), _) if old != new => {
+                say!("  setting  {name}: {old:?} → {new:?}", "  设置 {name}: {old:?} → {new:?}", lines)
+            }
+            (_, Some(here), Some((old, new))) if old != new => say!(
+                "  default  {name}: the vendor has changed it from {old:?} to {new:?}; here it is {here:?}",
+                "  默认值 {name}: 供应商把它从 {old:?} 改为 {new:?}；本现场的值是 {here:?}",
+                lines
+            ),
+            _ => {}
+        }
+    }
+    if previous.secret != record.secret {
+        say!(
+            "  secrets  have changed; the pods that use them restart",
+            "  机密设置有变化，使用它们的 Pod 会重启",
+            lines
+        );
+    }
+}
+
+fn data(lines: &mut Lines, plan: &Plan, previous: Option<&VersionRecord>, record: &VersionRecord) {
+    effects(lines, plan);
+    let backup = keys(
+        plan.backs_up()
+            .collect::<Vec<_>>()
+            .into_iter()
+            .rev()
+            .take(plan.version.as_ref().map_or(1, |one| one.dumps.len().max(1))),
+    );
+    match (plan.migration(), backup.is_empty()) {
+        (Some(_), true) => say!("  migrate  WITHOUT A BACKUP", "  数据迁移 不备份！", lines),
+        (Some(_), false) => say!("  migrate  after a backup of {backup}", "  数据迁移 先备份 {backup}", lines),
+        (None, false) => {
+            say!("  backup   of {backup}, before the stores change", "  备份 变更数据存储之前先备份 {backup}", lines)
+        }
+        (None, true) => {}
+    }
+    if plan.stops_services() {
+        say!(
+            "  downtime the services are stopped until the new version starts",
+            "  停机 服务会停止，直到新版本启动",
+            lines
+        );
+    }
+    let spec = &record.application;
+    let unproven = previous
+        .is_some_and(|previous| previous.application.migrate.is_some() && previous.application.version != spec.version);
+    match plan.migration() {
+        Some(Back::Compatible) => say!(
+            "  rollback the previous version works with the new data",
+            "  回滚方式 旧版本可以直接使用新数据",
+            lines
+        ),
+        Some(Back::Command) => say!(
+            "  rollback a command of the new version undoes the migration",
+            "  回滚方式 由新版本的命令撤销迁移",
+            lines
+        ),
+        Some(Back::Restore) => say!(
+            "  rollback the backup is restored; later writes are then only in a safety copy",
+            "  回滚方式 恢复备份；此后写入的数据只保留在安全副本中",
+            lines
+        ),
+        Some(Back::Never) => {
+            say!("  rollback IS NOT POSSIBLE once the migration has started", "  回滚方式 迁移开始后无法回滚！", lines)
+        }
+        None if unproven && spec.migrate.is_none() && spec.upgrades_from.is_empty() && spec.data_version.is_none() => {
+            say!(
+                "  warning  this version has no migration: if you skip a release that has one, deploy that first",
+                "  注意 此版本没有数据迁移：如果跳过了带迁移的版本，请先部署那个版本",
+                lines
+            )
+        }
+        None => {}
+    }
+}
+
+/// Actions that a person must know of, whatever the goal.
+fn effects(lines: &mut Lines, plan: &Plan) {
+    for action in &plan.actions {
+        match action {
+            Action::ChangeSecret { setting, by: Some(_), .. } => {
+                say!(
+                    "  password {setting} is changed in the store, by the vendor's command",
+                    "  密码 用供应商的命令在数据存储中修改 {setting}",
+                    lines
+                );
+            }
+            Action::DeleteBackup(backup) if backup.complete => {
+                let (id, time) = (&backup.id, quantity::moment(backup.taken));
+                say!("  delete   the old backup {id} of {time}", "  删除 {time} 的旧备份 {id}", lines);
+            }
+            Action::ReplaceVolumes { claims, .. } => {
+                let claims = claims.join(", ");
+                say!(
+                    "  replace  the lost volumes {claims} by empty ones",
+                    "  替换 用空卷替换已丢失的卷 {claims}",
+                    lines
+                );
+            }
+            _ => {}
+        }
+    }
+    if plan.keeps_stores {
+        say!(
+            "  stores   keep their newer image, which has already run on their volumes",
+            "  数据存储 保留较新的镜像，因为它已在这些卷上运行过",
+            lines
+        );
+    }
+}
+
+/// The summary of a rollback or a restore.
+pub fn return_to(name: &str, ledger: &Ledger, plan: &Plan) -> String {
+    let mut lines = Lines(Language::spoken(), String::new());
+    let from = ledger.versions().next().map_or("", |version| version.name());
+    match plan.version.as_ref().map(|version| version.name()) {
+        Some(to) if to != from => say!("{name} {from} → {to}", "{name} {from} → {to}", lines),
+        _ => say!("{name} {from}", "{name} {from}", lines),
+    }
+    effects(&mut lines, plan);
+    let copied = keys(plan.backs_up());
+    if let Some(backup) = plan.restores() {
+        let (parts, id, time) = (keys(backup.parts()), &backup.id, quantity::moment(backup.taken));
+        say!(
+            "  restore  {parts} from the backup {id} of {time}; later writes are no longer in the application",
+            "  恢复 用 {time} 的备份 {id} 恢复 {parts}；此后写入的数据将不在应用中",
+            lines
+        );
+    } else if plan.actions.iter().any(|action| matches!(action, Action::Revert { .. })) {
+        say!("  data     a command of {from} undoes its migration", "  数据 由 {from} 的命令撤销迁移", lines);
+    } else {
+        say!("  data     stays as it is", "  数据 保持不变", lines);
+    }
+    if !copied.is_empty() {
+        say!(
+            "  copy     of the current {copied} is taken first, and kept until you delete it",
+            "  副本 先为当前的 {copied} 保存安全副本，直到手动删除",
+            lines
+        );
+    }
+    if plan.migration().is_some() {
+        say!(
+            "  migrate  the restored data to the deployed version",
+            "  数据迁移 把恢复的数据迁移到当前部署的版本",
+            lines
+        );
+    }
+    if plan.stops_services() {
+        say!("  downtime the services are stopped meanwhile", "  停机 在此期间服务会停止", lines);
+    }
+    lines.1
 }
 
 #[cfg(test)]
 mod tests {
+    use std::sync::Arc;
+
     use super::*;
     use crate::application::sample;
-    use crate::install::application::{Revision, VersionBefore};
+    use crate::install::application::version;
+    use crate::ledger::plan::{DeployOptions, deploy};
+    use crate::ledger::{Data, Deployment, Observed};
 
     #[test]
-    fn a_change_is_told_in_a_few_lines() {
-        let sample = sample::sample();
-        let record = |version: &str| {
-            let mut record = VersionRecord {
-                application: sample.spec.clone(),
-                answers: sample.known.plain.clone(),
-                ..VersionRecord::default()
-            };
-            record.application.version = version.into();
-            record
-        };
-        let (before, mut now) = (record("2026.11.0"), record("2026.12.0"));
-        now.application.services.get_mut("gateway").unwrap().image = "registry.example/shop/gateway:363".into();
-        now.application.services.remove("nightly");
-        now.application.settings[1].default = true.into();
-        now.before = Some(VersionBefore { version: "2026.11.0".into(), ..VersionBefore::default() });
-        let prepared = PreparedVersion {
-            record: now,
-            known: sample.known.clone(),
-            secrets: Vec::new(),
+    fn the_summary_says_what_the_plan_does() {
+        let mut record = sample::sample().record();
+        record.application.version = "2026.11.0".into();
+        let before = Arc::new(version("shop", record));
+        let mut record = sample::sample().record();
+        record.application.services.get_mut("gateway").unwrap().image = "registry.example/shop/gateway:363".into();
+        record.application.services.remove("nightly");
+        record.application.settings[1].default = true.into();
+        record.answers.insert("domain".into(), "other.example".into());
+        let data = Data { exists: true, readers: [before.schema.clone()].into(), ..Data::default() };
+        let deployed = Deployment {
+            version: before,
+            since: Some(0),
+            services: BTreeMap::new(),
             stores: None,
-            services: Vec::new(),
+            backup: None,
             migration: None,
         };
-        let (made, status) = (String::new(), "deployed".into());
-        let revisions = vec![Revision { number: 1, status, made, record: Some(before) }];
-        let text = summary(
-            "shop",
-            &prepared,
-            &InstalledApplication { revisions, ..InstalledApplication::default() },
-            Some("Faster."),
-            &ENGLISH,
-        );
-        insta::assert_snapshot!(text);
+        let (ledger, new) =
+            (Ledger { deployments: vec![deployed], data, ..Ledger::default() }, Arc::new(version("shop", record)));
+        let told = |skip_backup| {
+            let plan =
+                deploy(&ledger, &Observed::default(), &new, &DeployOptions { skip_backup, ..DeployOptions::default() });
+            deployment(Language::English, "shop", &ledger, &plan.unwrap(), Some("Faster."))
+        };
+        insta::assert_snapshot!(told(false));
+        assert!(told(true).contains("WITHOUT A BACKUP") && told(true).contains("IS NOT POSSIBLE"), "{}", told(true));
     }
 }

@@ -4,3 +4,4 @@ pub mod cluster;
 mod leaving;
 pub mod node;
 pub mod registry;
+mod volumes;

@@ -80,6 +80,9 @@ pub async fn run(options: DeleteNodeOptions, events: Events) -> Result<DeleteNod
     };
     leave::may_leave_now(&leaving).map_err(|refusal| leaving::refused(&refusal))?;
     let plan = plan::leave(&leaving).map_err(fail)?;
+    if cluster.has_node(&options.name) {
+        super::volumes::warn_about_volumes(&after, hosts, &options.name, &events).await;
+    }
     let command = Command::DeleteNode.about(&options.name);
     let changes = connected.would_change(&plan);
     if let Some(text) = options.change.shown(command.clone(), &cluster, &[&plan], None, changes).await? {

@@ -4,7 +4,7 @@ use super::Installation;
 use crate::cluster::{Cluster, Host};
 use crate::install::kubernetes::running_settings::LiveCluster;
 use crate::install::refused::refused;
-use crate::jobs::site::{ChangeOptions, Intent, live};
+use crate::jobs::site::{ChangeOptions, live};
 use crate::jobs::{JobError, Kind};
 use crate::plan::Plan;
 use crate::run::RunSummary;
@@ -46,10 +46,7 @@ impl Installation {
         plan: impl FnOnce(&Self) -> Result<Plan, JobError>,
         change: &ChangeOptions,
     ) -> Result<RunSummary, JobError> {
-        if matches!(change.intent, Intent::RunSaved(_)) {
-            let message = "the API answers again, and the next steps are not in the approved plan";
-            return Err(JobError::new(Kind::Host, message).hint("make a new plan and have it approved"));
-        }
+        change.refuse_unapproved()?;
         self.ask_for_settings().await;
         if self.live.is_none() {
             let message = "the cluster's settings cannot be read from any control plane";

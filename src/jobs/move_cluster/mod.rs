@@ -13,7 +13,8 @@ use time::OffsetDateTime;
 use super::bundle::supplies::without_bundle;
 use super::installation::{no_plan, refuse_fixed};
 use super::site::{
-    ChangeOptions, Claim, ConnectOptions, Connected, NewKeys, Site, facts, leases, live, summary, supplied_certificates,
+    ChangeOptions, Claim, ConnectOptions, Connected, Intent, NewKeys, Site, facts, leases, live, summary,
+    supplied_certificates,
 };
 use super::{JobError, Kind, files};
 use crate::bundle::Inventory;
@@ -25,7 +26,7 @@ use crate::install::etcd::moved::{self, EtcdMove};
 use crate::install::etcd::stamp;
 use crate::install::{EtcdState, HostFindings, NodeState, kubernetes};
 use crate::language::Language;
-use crate::plan::{self, Order, Plan, Stage, Task};
+use crate::plan::{self, Order, Plan, Preview, Stage, Task};
 use crate::run::{Command, RunSummary};
 
 const COMMAND: Command = Command::Move;
@@ -72,15 +73,36 @@ pub async fn run(options: MoveClusterOptions, events: Events) -> Result<MoveClus
         )
     })?;
     let first = first_plan(&cluster, &inventory, &connected, found, way.as_ref(), NewKeys::of(&options.change.intent))?;
-    let changes = connected.would_change(&first);
-    if let Some(text) = options.change.shown(COMMAND, &cluster, &[&first], None, changes).await? {
+    // The second plan needs the API, so it can be shown and approved only once the first has made that answer.
+    let answers = way.is_none()
+        && !matches!(options.change.intent, Intent::Run)
+        && live::look(&cluster, &connected, Duration::ZERO).await.is_some();
+    let planned = if answers { Some(second_plan(&mut cluster.clone(), &inventory, &connected).await?) } else { None };
+    let plans: Vec<&Plan> = [&first].into_iter().chain(planned.iter().map(|(second, _)| second)).collect();
+    let changes = async {
+        let preview = connected.would_change(&first).await?;
+        Ok(match &planned {
+            Some((second, _)) => {
+                preview.then("Then the rest of the cluster file is applied", connected.would_change(second).await?)
+            }
+            None => preview
+                .then("The rest of the cluster file needs a plan of its own, once the API answers", Preview::default()),
+        })
+    };
+    if let Some(text) = options.change.shown(COMMAND, &cluster, &plans, None, changes).await? {
         return Ok(MoveClusterOutcome { run: None, text });
     }
     options.change.agree(&question(&cluster, way.as_ref()))?;
     let mut run = connected.run(COMMAND).with(without_bundle(&connected)).execute(&first).await?;
 
-    look_again(&mut connected).await?;
-    let (second, left) = second_plan(&mut cluster, &inventory, &connected).await?;
+    let (second, left) = match planned {
+        Some(planned) => planned,
+        None => {
+            options.change.refuse_unapproved()?;
+            look_again(&mut connected).await?;
+            second_plan(&mut cluster, &inventory, &connected).await?
+        }
+    };
     run.add(connected.run(COMMAND).with(without_bundle(&connected)).execute(&second).await?);
     let text = summary::of(&cluster, &connected.hosts).await;
     Ok(MoveClusterOutcome { run: Some(run), text: text + &what_is_left(&left, &options) })

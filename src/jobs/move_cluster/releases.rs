@@ -72,7 +72,6 @@ fn again(cluster: &Cluster, one: Implied, values: &SecretString, made_from: &str
         name: one.name().to_owned(),
         key: one.name().to_owned(),
         tools: Tools::on_control_plane(HelmHome::Platform),
-        part: false,
         namespace: namespace(one, &addon),
         chart,
         values,

@@ -6,9 +6,10 @@ use std::path::{Path, PathBuf};
 
 use serde::Serialize;
 
+use super::app::reached::Seen;
 use super::other_cluster::WhichCluster;
 use super::password::Passphrase;
-use super::site::{Delivery, RECEIPT_KEY, Site};
+use super::site::{ConnectOptions, Delivery, RECEIPT_KEY, Site};
 use super::{JobError, Kind, key as keys};
 use crate::cluster::Cluster;
 use crate::disk::{self, DocumentKind};
@@ -24,6 +25,7 @@ pub struct ReceiptOptions {
     /// In place of the site's own key.
     pub key: Option<PathBuf>,
     pub passphrase: Passphrase,
+    pub connect: ConnectOptions,
 }
 
 /// A receipt, and what it is about.
@@ -45,14 +47,11 @@ pub struct IssuedReceipt {
 }
 
 /// Signs a receipt for the newest delivery, or for that of an application.
-pub fn run(options: &ReceiptOptions, events: &Events) -> Result<IssuedReceipt, JobError> {
+pub async fn run(options: &ReceiptOptions, events: &Events) -> Result<IssuedReceipt, JobError> {
     let cluster = options.cluster.read()?;
     let site = Site::open(&cluster)?;
     let delivery = match &options.application {
-        Some(name) => site.newest_of_application(name)?.ok_or_else(|| {
-            JobError::new(Kind::File, format!("no application {name} was deployed to {} from here", cluster.name))
-                .hint("kk app list shows the applications")
-        })?,
+        Some(name) => of_application(options, &site, name, events).await?,
         None => site.deliveries()?.pop().ok_or_else(|| {
             JobError::new(Kind::Bundle, format!("no bundle was delivered to {} yet", cluster.name))
                 .hint("a delivery is recorded when kk create cluster or kk artifact import has succeeded")
@@ -66,6 +65,40 @@ pub fn run(options: &ReceiptOptions, events: &Events) -> Result<IssuedReceipt, J
     let (receipt, public_key) = (signed.compact(), key.public().line());
     let journal = signed.receipt.context.as_ref().and_then(|context| context.journal);
     Ok(IssuedReceipt { site: cluster.name, delivery, journal, receipt, public_key, signed })
+}
+
+/// The bundle that the application's ledger names. If the cluster does not answer, the one that it named last.
+async fn of_application(
+    options: &ReceiptOptions,
+    site: &Site,
+    name: &str,
+    events: &Events,
+) -> Result<Delivery, JobError> {
+    super::app::refuse_name(name)?;
+    let asked = async { Seen::by(&options.cluster, &options.connect).await?.api().load(name, events).await };
+    match asked.await {
+        Ok((_, Some(mut ledger))) => {
+            if ledger.candidate.is_some() {
+                let message = format!(
+                    "A change of {name} has not finished. The receipt names the last version that passed its check."
+                );
+                events.emit(Event::Warning { message });
+            }
+            site.add_bundles(name, &mut ledger)?;
+            site.record_application(name, Some(&ledger))?;
+        }
+        Ok((_, None)) => return Err(super::app::not_there(name)),
+        Err(error) => {
+            let message = format!(
+                "The receipt is made from the record on this machine, because the cluster cannot be asked: {error}"
+            );
+            events.emit(Event::Warning { message });
+        }
+    }
+    site.newest_of_application(name)?.ok_or_else(|| {
+        JobError::new(Kind::File, format!("no bundle is known to run as {name}"))
+            .hint("kk app list shows the applications; kk app deploy records the bundle")
+    })
 }
 
 /// The site's own key. Says what to do with it where it was made now.

@@ -71,6 +71,7 @@ const TEXTS: &[PageText] = &[
     ("check-etcd", "etcd", "etcd"),
     ("check-registry", "Registry", "镜像仓库"),
     ("check-monitoring", "Monitoring", "监控"),
+    ("check-applications", "Applications", "应用"),
     ("check-addons", "Addons", "addon"),
     ("check-certificates", "Certificates", "证书"),
     ("check-services", "Services", "系统服务"),

@@ -1,49 +1,74 @@
-//! The bundles of applications that a site has: `applications.json` in its folder. Their images stay in the registry for the version that runs
-//! and for those that one can go back to.
+//! A copy of what the ledgers say about bundles, for commands that do not connect: `applications.json` has those of each deployed
+//! application, the running one last; `application-images.json` has every bundle whose images a rollback or a kept volume can need.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
+use std::sync::Arc;
 
 use secrecy::SecretString;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 
 use super::{Delivery, Site, store};
 use crate::bundle::Inventory;
 use crate::digest::Digest;
 use crate::disk::{self, DocumentKind};
 use crate::jobs::{JobError, Kind};
+use crate::ledger::{BundleId, Deployment, Ledger};
 use crate::trust::receipt::DeliveryState;
 
 const FILE: &str = "applications.json";
-
-/// So many bundles of an application are in use, the newest last: going back needs the images of those before.
-const KEPT: usize = 4;
-
-/// Name at the site → bundles.
-type KnownBundles = BTreeMap<String, Vec<Delivery>>;
+const IMAGES: &str = "application-images.json";
 
 impl Site {
-    /// Records that an application was brought to the version of this bundle, which `signer` signed.
-    pub fn deployed(&self, name: &str, inventory: &Inventory, signer: Option<String>) -> Result<(), JobError> {
-        let mut known = self.applications()?;
-        let own = known.entry(name.to_owned()).or_default();
-        let result = if own.is_empty() { DeliveryState::Installed } else { DeliveryState::Upgraded };
-        let (delivery, json) = self.delivery(inventory, signer, result, &[])?;
-        self.keep_brought(&json, &delivery.digest)?;
-        own.retain(|one| one.digest != delivery.digest);
-        own.push(delivery);
-        own.drain(..own.len().saturating_sub(KEPT));
-        self.keep_applications(&known)
+    /// Keeps the inventory of a bundle that is about to be deployed.
+    pub fn keep_application_inventory(&self, inventory: &Inventory) -> Result<(), JobError> {
+        let (delivery, json) = self.delivery(inventory, None, DeliveryState::Imported, &[])?;
+        self.keep_brought(&json, &delivery.digest)
     }
 
-    /// Forgets an application that was removed.
-    pub fn forget_application(&self, name: &str) -> Result<(), JobError> {
-        let mut known = self.applications()?;
-        if known.remove(name).is_some() { self.keep_applications(&known) } else { Ok(()) }
+    /// Copies what a ledger says; `None` after the application was deleted with its data.
+    pub fn record_application(&self, name: &str, ledger: Option<&Ledger>) -> Result<(), JobError> {
+        let (mut known, mut images) = (self.applications()?, self.read::<BTreeSet<Digest>>(IMAGES)?);
+        let earlier = known
+            .remove(name)
+            .unwrap_or_default()
+            .into_iter()
+            .map(|one| one.digest)
+            .chain(images.remove(name).unwrap_or_default());
+        if let Some(ledger) = ledger {
+            let mut needed: BTreeSet<Digest> =
+                ledger.versions().filter_map(|one| Some(one.bundle.as_ref()?.digest)).collect();
+            // Where a bundle is not known, it may be any of those that were recorded.
+            needed.extend(earlier.filter(|_| ledger.versions().any(|version| version.bundle.is_none())));
+            images.insert(name.to_owned(), needed);
+            known.extend(delivery_of(ledger).map(|running| (name.to_owned(), vec![running])));
+        }
+        self.write(IMAGES, &images)?;
+        self.write(FILE, &known)
+    }
+
+    /// Completes a ledger that was derived from an earlier release of `kk`, which recorded bundles only here.
+    pub fn add_bundles(&self, name: &str, ledger: &mut Ledger) -> Result<(), JobError> {
+        let known = self.applications()?.remove(name).unwrap_or_default();
+        // That release did not record rollbacks, so without release numbers the last bundle is certain only if there is no other.
+        let bundle = |deployment: &Deployment| {
+            let release = deployment.version.record.application.release;
+            let found =
+                known.iter().rev().find(|one| one.release == release && (release.is_some() || known.len() == 1))?;
+            Some(BundleId { name: found.name.clone(), digest: found.digest, signer: found.signer.clone() })
+        };
+        for deployment in ledger.deployments.iter_mut().filter(|one| one.version.bundle.is_none()) {
+            let found = bundle(deployment);
+            Arc::make_mut(&mut deployment.version).bundle = found;
+        }
+        Ok(())
     }
 
     /// Digests of the bundles whose images applications need.
     pub(super) fn used_by_applications(&self) -> Result<BTreeSet<Digest>, JobError> {
-        Ok(self.applications()?.into_values().flatten().map(|one| one.digest).collect())
+        let deployed = self.applications()?.into_values().flatten().map(|one| one.digest);
+        Ok(deployed.chain(self.read::<BTreeSet<Digest>>(IMAGES)?.into_values().flatten()).collect())
     }
 
     /// The newest bundle of an application.
@@ -57,11 +82,15 @@ impl Site {
         Ok(newest.collect())
     }
 
-    fn applications(&self) -> Result<KnownBundles, JobError> {
-        let path = self.folder.join(FILE);
+    fn applications(&self) -> Result<BTreeMap<String, Vec<Delivery>>, JobError> {
+        self.read(FILE)
+    }
+
+    fn read<T: DeserializeOwned>(&self, file: &str) -> Result<BTreeMap<String, T>, JobError> {
+        let path = self.folder.join(file);
         let text = match disk::read_text(&path, DocumentKind::Note) {
             Ok(text) => text,
-            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(KnownBundles::new()),
+            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(BTreeMap::new()),
             Err(source) => return Err(JobError::internal(format!("cannot read {}", path.display()), source)),
         };
         serde_json::from_str(&text).map_err(|source| {
@@ -71,42 +100,65 @@ impl Site {
         })
     }
 
-    fn keep_applications(&self, known: &KnownBundles) -> Result<(), JobError> {
-        let path = self.folder.join(FILE);
-        let text = serde_json::to_string_pretty(known)
+    fn write(&self, file: &str, content: &impl Serialize) -> Result<(), JobError> {
+        let path = self.folder.join(file);
+        let text = serde_json::to_string_pretty(content)
             .map_err(|source| JobError::internal("the site's applications cannot be written", source))?;
         store::write_private(&path, &SecretString::from(text + "\n"))
             .map_err(|source| JobError::internal(format!("cannot write {}", path.display()), source))
     }
 }
 
+/// What a receipt says about the running version. A rollback is a delivery of its own, with its own time.
+fn delivery_of(ledger: &Ledger) -> Option<Delivery> {
+    let running = ledger.running()?;
+    let BundleId { name, digest, signer } = running.version.bundle.clone()?;
+    let first = ledger.attempts.iter().all(|attempt| attempt.version == running.version.name());
+    Some(Delivery {
+        name,
+        digest,
+        release: running.version.record.application.release,
+        signer,
+        paths: Vec::new(),
+        seconds: u32::try_from(running.since?).ok()?,
+        result: if first { DeliveryState::Installed } else { DeliveryState::Upgraded },
+    })
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::plan::tests::inventory;
-
-    fn nothing() -> Inventory {
-        Inventory { components: Vec::new(), images: Vec::new(), ..inventory() }
-    }
+    use crate::ledger::Version;
 
     #[test]
-    fn bundles_that_one_can_go_back_to_stay_in_use() {
+    fn the_record_follows_rollbacks_and_removals() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("cluster.yaml");
         std::fs::write(&path, crate::cluster::sample("east-1", Some("v1.35.4"))).unwrap();
         let site = Site::open(&crate::cluster::load(&path).unwrap()).unwrap();
-        let bundle = |release| Inventory { name: "shop".into(), release: Some(release), ..nothing() };
-        let digest = |release| bundle(release).whole_digest().unwrap();
-        for release in [1, 2, 3, 4, 5, 2] {
-            site.deployed("shop", &bundle(release), None).unwrap();
-        }
-        site.deployed("other", &bundle(9), None).unwrap();
-        let newest = |name| site.newest_of_application(name).unwrap().map(|one| (one.digest, one.result));
-        assert_eq!(newest("shop"), Some((digest(2), DeliveryState::Upgraded)));
-        assert_eq!((newest("other"), newest("none")), (Some((digest(9), DeliveryState::Installed)), None));
-        assert_eq!(site.in_use().unwrap(), [3, 4, 5, 2, 9].map(digest).into());
-        assert!(site.brought().unwrap().contains_key(&digest(2)));
-        site.forget_application("other").unwrap();
-        assert!(!site.in_use().unwrap().contains(&digest(9)));
+        let digest = |release: u8| Digest::of(&[release]);
+        let deployment = |release: u8| {
+            let bundle = Some(BundleId { name: "shop".into(), digest: digest(release), signer: None });
+            let version = Arc::new(Version { bundle, ..Version::default() });
+            Deployment {
+                version,
+                since: Some(release.into()),
+                services: BTreeMap::new(),
+                stores: None,
+                backup: None,
+                migration: None,
+            }
+        };
+        let recorded = |ledger: Option<&Ledger>| {
+            site.record_application("shop", ledger).unwrap();
+            (site.newest_of_application("shop").unwrap().map(|one| one.digest), site.in_use().unwrap())
+        };
+        let mut ledger = Ledger { deployments: vec![deployment(1), deployment(2)], ..Ledger::default() };
+        assert_eq!(recorded(Some(&ledger)), (Some(digest(2)), [1, 2].map(digest).into()));
+        ledger.deployments.pop();
+        assert_eq!(recorded(Some(&ledger)), (Some(digest(1)), [digest(1)].into()));
+        ledger.removed = true;
+        assert_eq!(recorded(Some(&ledger)), (None, [digest(1)].into()), "the kept volume needs the image of its store");
+        assert_eq!(recorded(None), (None, BTreeSet::new()));
     }
 }

@@ -1,7 +1,8 @@
 //! How a command goes about changing hosts: shows what it would do, holds it against what was approved, asks.
 
 use std::future::Future;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
+use std::sync::{Arc, OnceLock};
 
 use super::ConnectOptions;
 use crate::cluster::Cluster;
@@ -33,7 +34,32 @@ pub enum Intent {
     /// What it would change is shown, and it is kept in this file; nothing is changed.
     Save(PathBuf),
     /// It is run if it does what the plan in this file does.
-    RunSaved(PathBuf),
+    RunSaved(PlanFile),
+}
+
+/// The file of a saved plan. It is read once, so the bytes that are compared are those whose signature was checked.
+#[derive(Clone, Debug)]
+pub struct PlanFile {
+    pub path: PathBuf,
+    bytes: Arc<OnceLock<Vec<u8>>>,
+}
+
+impl PlanFile {
+    pub fn new(path: PathBuf) -> Self {
+        Self { path, bytes: Arc::default() }
+    }
+
+    pub fn bytes(&self) -> Result<&[u8], JobError> {
+        if let Some(bytes) = self.bytes.get() {
+            return Ok(bytes);
+        }
+        let bytes = disk::read(&self.path, DocumentKind::SavedPlan).map_err(|source| self.unreadable(source))?;
+        Ok(self.bytes.get_or_init(|| bytes))
+    }
+
+    fn unreadable(&self, source: impl std::error::Error + Send + Sync + 'static) -> JobError {
+        JobError::new(Kind::File, format!("{} cannot be read", self.path.display())).because(source)
+    }
 }
 
 impl Intent {
@@ -78,8 +104,8 @@ impl ChangeOptions {
                 );
                 Ok(Some(if self.json { json } else { kept }))
             }
-            Intent::RunSaved(path) => {
-                let approved = read(path)?;
+            Intent::RunSaved(file) => {
+                let (approved, path) = (read(file)?, &file.path);
                 let differences = approved.differences(&made(&changes.await?));
                 if differences.is_empty() {
                     return Ok(None);
@@ -90,6 +116,15 @@ impl ChangeOptions {
                     .hint("check what has changed at the site; --save-plan makes a new plan for approval"))
             }
         }
+    }
+
+    /// Fails under `--plan`, before a further plan that could not be made when the first was approved.
+    pub fn refuse_unapproved(&self) -> Result<(), JobError> {
+        if !matches!(self.intent, Intent::RunSaved(_)) {
+            return Ok(());
+        }
+        let message = "the API answers again, and the next steps are not in the approved plan";
+        Err(JobError::new(Kind::Host, message).hint("make a new plan and have it approved"))
     }
 
     /// Asks; a no is an error, and nothing has been changed by then.
@@ -106,10 +141,9 @@ fn to_json(plan: &SavedPlan) -> Result<String, JobError> {
     text.map(|text| printable::json(&text)).map_err(|source| JobError::internal("the plan cannot be written", source))
 }
 
-fn read(path: &Path) -> Result<SavedPlan, JobError> {
-    let no_plan = || JobError::new(Kind::File, format!("{} is no saved plan", path.display()));
-    let text = disk::read_text(path, DocumentKind::SavedPlan)
-        .map_err(|source| JobError::new(Kind::File, format!("{} cannot be read", path.display())).because(source))?;
+fn read(file: &PlanFile) -> Result<SavedPlan, JobError> {
+    let no_plan = || JobError::new(Kind::File, format!("{} is no saved plan", file.path.display()));
+    let text = disk::decode(file.bytes()?.to_vec()).map_err(|source| file.unreadable(source))?;
     let approved: SavedPlan =
         serde_json::from_str(&text).map_err(|source| no_plan().because(source).hint("--save-plan FILE makes one"))?;
     if approved.format != SavedPlan::FORMAT {

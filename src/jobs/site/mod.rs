@@ -1,6 +1,7 @@
 //! One site: the folder beside the cluster file with its keys, known hosts and journal, and the sessions to its hosts.
 
 mod applications;
+mod backup_key;
 mod change;
 mod connect;
 mod deliveries;
@@ -23,13 +24,14 @@ mod trust;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-pub use change::{ChangeOptions, Intent};
+pub use backup_key::read_backup_keys;
+pub use change::{ChangeOptions, Intent, PlanFile};
 pub(super) use connect::Connected;
 pub use connect::{ConfigFile, ConnectOptions, Hosts, reason};
 pub use deliveries::{Delivery, PUBLIC_KEY as RECEIPT_KEY};
 pub(super) use hosts_claim::{AllowedHosts, Claim, on_this_machine};
 pub(super) use lock::lock_store;
-pub(super) use run_plan::{PendingRun, Supplies};
+pub(super) use run_plan::{OWN_PROGRAM, PendingRun, Supplies};
 pub(super) use secrets::password;
 pub(super) use skipped_hosts::FailedHosts;
 pub use trust::TrustRecord;

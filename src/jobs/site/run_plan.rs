@@ -12,12 +12,12 @@ use crate::disk;
 use crate::jobs::{JobError, Kind};
 use crate::plan::{Plan, Preview, Survey};
 use crate::run::{
-    ConcurrencyLimits, ContentSource, Executor, Invocation, Journal, Operator, RegistryFunction, RunError, RunSummary,
-    SkipPolicy, StopSignal, survey,
+    ActionFunction, ApplicationOperator, ConcurrencyLimits, ContentSource, Executor, Invocation, Journal, Operator,
+    OperatorActions, RegistryFunction, RunError, RunSummary, SkipPolicy, StopSignal, survey,
 };
 
 /// The program that runs, also where its file has been replaced meanwhile (proc(5)).
-pub(super) const OWN_PROGRAM: &str = "/proc/self/exe";
+pub const OWN_PROGRAM: &str = "/proc/self/exe";
 
 /// What a run brings to hosts and to their registry.
 pub struct Supplies {
@@ -52,6 +52,7 @@ pub struct PendingRun<'a> {
     supplies: Supplies,
     skip_policy: SkipPolicy,
     stop: StopSignal,
+    actions: Option<ActionFunction>,
 }
 
 impl Connected {
@@ -63,6 +64,7 @@ impl Connected {
             supplies: Supplies::none(),
             skip_policy: self.left_out.skip_policy(None),
             stop: self.connect.stop.clone(),
+            actions: None,
         }
     }
 
@@ -87,6 +89,11 @@ impl PendingRun<'_> {
         Self { supplies, ..self }
     }
 
+    /// Carries out the actions of an application with this.
+    pub fn acting(self, actions: ActionFunction) -> Self {
+        Self { actions: Some(actions), ..self }
+    }
+
     /// May do without these hosts.
     pub fn skipping(self, skip_policy: SkipPolicy) -> Self {
         Self { skip_policy, ..self }
@@ -108,7 +115,10 @@ impl PendingRun<'_> {
             .heed_signals(events.clone())
             .map_err(|source| JobError::internal("cannot listen for Ctrl-C", source))?;
         leases.change().await;
-        let operator = Arc::new(Operator { registry });
+        let operator: Arc<dyn OperatorActions> = match self.actions {
+            Some(actions) => Arc::new(ApplicationOperator(Operator { registry }, actions)),
+            None => Arc::new(Operator { registry }),
+        };
         let mut executor =
             Executor::new(leases.hosts().clone(), store, operator, journal, events.clone()).places(places.clone());
         executor = executor.held_by(leases);

@@ -34,9 +34,14 @@ pub async fn look(options: &SitePageOptions, events: &Events) -> Result<SitePage
     let seen = Seen::by(&WhichCluster::File(options.cluster_file.clone()), &options.connect).await.ok();
     let (mut applications, mut alerts) = (None, None);
     if let Some(seen) = &seen {
-        applications = list::of(seen).await.ok();
+        applications = list::of(seen.api()).await.ok();
         if cluster.spec.monitoring.enabled {
-            alerts = seen.ask(&model::ask_for_alerts()).await.ok().and_then(|answer| model::alerts(&answer));
+            alerts = seen
+                .api()
+                .ask("default", async |kubectl| kubectl.run(&model::ask_for_alerts()).await)
+                .await
+                .ok()
+                .and_then(|answer| model::alerts(&answer));
         }
     }
     let (pages, waiting) = (pages(&cluster, &site, &report), waiting(&cluster));

@@ -7,7 +7,7 @@ use crate::jobs::report::model::{AcceptanceReport, ConcernChecks};
 use crate::run::history::RunEnd;
 
 /// What helps where a check of `kk status` fails, the most urgent first. `FILE` is the cluster file.
-const REMEDIES: [(&str, &str); 12] = [
+const REMEDIES: [(&str, &str); 13] = [
     (HOSTS, "kk status -f FILE"),
     ("etcd", "kk etcd status -f FILE"),
     ("control-plane", "kk support-bundle -f FILE"),
@@ -17,6 +17,7 @@ const REMEDIES: [(&str, &str); 12] = [
     ("certificates", "kk certs renew -f FILE"),
     ("registry", "kk registry status -f FILE"),
     ("services", "kk apply -f FILE"),
+    ("applications", "kk app list -f FILE"),
     ("addons", "kk addon list -f FILE"),
     ("monitoring", "kk apply -f FILE"),
     ("drift", "kk apply -f FILE --dry-run"),

@@ -87,6 +87,7 @@ const TEXTS: &[PageText] = &[
     ("next-certificates", "Certificates end soon. Renew them.", "证书即将过期。请续期。"),
     ("next-registry", "The registry does not answer. New pods cannot start.", "镜像仓库没有响应，新的 Pod 无法启动。"),
     ("next-services", "A service does not run. Start it again.", "有系统服务没有运行。请重新启动。"),
+    ("next-applications", "An application is not ready, or its backup has failed.", "有应用未就绪，或备份失败。"),
     ("next-addons", "An addon is not installed completely.", "有 addon 没有安装完整。"),
     ("next-monitoring", "Monitoring does not answer. Install it again.", "监控没有响应。请重新安装。"),
     (

@@ -2,15 +2,17 @@ use time::UtcOffset;
 
 use super::model::{ClusterPages, SitePage, SiteState, SiteView, WaitingPlan, alerts, page, page_of_nothing};
 use crate::cluster::Language;
-use crate::install::application::WorkloadPods;
 use crate::jobs::app::list::{AppRow, AppState};
 use crate::jobs::report::model::AcceptanceReport;
 use crate::jobs::report::tests::{HOSTILE, check_markup, healthy, hostile};
+use crate::kube::WorkloadPods;
 use crate::plan::tests::cluster;
 use crate::run::history::RunEnd;
 
 fn application(name: &str, state: AppState) -> AppRow {
     AppRow {
+        last_backup: None,
+        backup_problem: None,
         name: name.into(),
         version: Some("2026.12.0".into()),
         since: Some("2026-12-24T03:00:00Z".into()),

@@ -1,6 +1,5 @@
 //! Plans of a whole installation, without a host.
 
-mod application;
 pub mod create;
 pub use create::outline;
 mod endpoint;

@@ -99,7 +99,6 @@ fn releases(cluster: &Cluster) -> Vec<Release> {
         name: name.to_owned(),
         key: name.to_owned(),
         tools: Tools::on_control_plane(HelmHome::Platform),
-        part: false,
         namespace: "default".into(),
         chart: Vec::new(),
         values,

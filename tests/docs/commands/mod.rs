@@ -103,7 +103,9 @@ const UNTESTED: &str = "tests/docs/commands/untested.txt";
 
 /// Other programs that pages show.
 const OTHERS: &[&str] = &[
+    "age",
     "cargo",
+    "cat",
     "cd",
     "ctr",
     "docker",

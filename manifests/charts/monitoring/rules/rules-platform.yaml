@@ -34,6 +34,28 @@ groups:
           summary_zh: "无法通过 {{ $labels.integration }} 发送告警"
           cause_zh: "接收方没有响应或拒绝：地址、令牌或密码有误。"
           action_zh: "kubectl -n monitoring logs {{ $labels.pod }}"
+      - alert: ApplicationBackupFailed
+        expr: kk_application_backup_failed == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The last backup of {{ $labels.application }} failed"
+          cause: "A store is down, the destination is full or unreachable, or a change of the application has not finished."
+          action: "kk app backup {{ $labels.application }} -f CLUSTER.yaml"
+          summary_zh: "{{ $labels.application }} 最近一次备份失败"
+          cause_zh: "数据存储未运行、备份目标已满或无法访问，或者应用有未完成的变更。"
+          action_zh: "kk app backup {{ $labels.application }} -f CLUSTER.yaml"
+      - alert: ApplicationBackupLate
+        expr: time() - kk_application_backup_timestamp_seconds > 1.5 * kk_application_backup_period_seconds
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The newest backup of {{ $labels.application }} is {{ $value | humanizeDuration }} old"
+          cause: "The timer on the backup host is stopped, or backups fail."
+          action: "kk app backup {{ $labels.application }} -f CLUSTER.yaml"
+          summary_zh: "{{ $labels.application }} 最新的备份是 {{ $value | humanizeDuration }} 之前的"
+          cause_zh: "备份主机上的定时器已停止，或者备份一直失败。"
+          action_zh: "kk app backup {{ $labels.application }} -f CLUSTER.yaml"
       # Fires always. A receiver that hears nothing of it for some minutes knows that monitoring itself is down.
       - alert: Watchdog
         expr: vector(1)

@@ -33,7 +33,7 @@ impl ManifestSource {
         let application = match document.kind() {
             // Also where it is misspelt: the error says what it must be.
             Some(kind) if kind.to_ascii_lowercase().starts_with("ap") => {
-                Some(application::read(&document).map_err(faulty)?)
+                Some(application::read_for_export(&document).map_err(faulty)?)
             }
             _ => None,
         };

@@ -7,7 +7,7 @@ use std::path::Path;
 use regex::Regex;
 
 /// Files whose texts are no messages.
-const PASSED_OVER: [&str; 28] = [
+const PASSED_OVER: [&str; 29] = [
     // Texts of both languages stand there.
     "src/language",
     "src/ui",
@@ -40,6 +40,7 @@ const PASSED_OVER: [&str; 28] = [
     // Tests.
     "src/bundle/sample.rs",
     "src/cluster/sample.rs",
+    "src/ledger/model",
     "src/run/scale.rs",
 ];
 

@@ -1,4 +1,4 @@
-# What a cluster says of an application: a line for each thing, its name and then its answer as base64. Changes nothing. Set before: kk_name
+# What a cluster offers an application: a line for each thing, its name and then its answer as base64. Changes nothing. Set before: kk_name
 # (the application, and its namespace). Needs kk_kubectl.
 # shellcheck disable=SC2154
 LC_ALL=C
@@ -36,21 +36,11 @@ kk_ask_all storage get storageclasses -o "jsonpath={range .items[*]}{.metadata.n
 kk_row='{.metadata.namespace} {.metadata.name}{range .spec.ports[*]} {.nodePort}{end}'
 kk_rows="jsonpath={range .items[*]}$kk_row{\"\\n\"}{end}"
 kk_ask_all ports get services --all-namespaces -o "$kk_rows" || kk_ask ports get services --namespace "$kk_name" -o "$kk_rows"
-kk_row='{.metadata.name} {.spec.replicas} {.status.readyReplicas}'
-kk_ask workloads get deployments,statefulsets --namespace "$kk_name" -o "jsonpath={range .items[*]}$kk_row{\"\\n\"}{end}"
 kk_row='{.metadata.name} {.spec.storageClassName} {.spec.resources.requests.storage}'
 kk_ask claims get persistentvolumeclaims --namespace "$kk_name" -o "jsonpath={range .items[*]}$kk_row{\"\\n\"}{end}"
-# All releases of Helm, by the labels of their records.
-kk_row='{.metadata.namespace} {.metadata.labels.name} {.metadata.labels.version} {.metadata.labels.status}'
-kk_rows="jsonpath={range .items[*]}$kk_row{\"\\n\"}{end}"
-if kk_ask_all releases get secrets --all-namespaces -l owner=helm -o "$kk_rows"; then
-  kk_tell everywhere yes
-else
-  kk_ask releases get secrets --namespace "$kk_name" -l owner=helm -o "$kk_rows"
-fi
-# Of the application's own release, whole records: they have the answers of the site in them.
-kk_row='{.metadata.labels.version} {.metadata.labels.status} {.metadata.creationTimestamp} {.data.release}'
-kk_ask history get secrets --namespace "$kk_name" -l "owner=helm,name=$kk_name" -o "jsonpath={range .items[*]}$kk_row{\"\\n\"}{end}"
-kk_ask secrets get secrets --namespace "$kk_name" -l "kk.dev/settings=$kk_name" -o json
-kk_ask change get configmap "$kk_name-change" --namespace "$kk_name" --ignore-not-found -o 'jsonpath={.data.change}'
-kk_ask migrated get configmap "$kk_name-change" --namespace "$kk_name" --ignore-not-found -o 'jsonpath={.metadata.annotations.kk\.dev/migrated}'
+# Names of Helm releases in all namespaces.
+kk_ask_all releases get secrets --all-namespaces -l 'owner=helm,status!=uninstalled,status!=superseded' \
+  -o 'jsonpath={range .items[*]}{.metadata.labels.name}{"\n"}{end}' || :
+# The name of the namespace if it exists, and the Pod Security level that it enforces.
+kk_ask_all namespace get namespace "$kk_name" --ignore-not-found \
+  -o 'jsonpath={.metadata.name} {.metadata.labels.pod-security\.kubernetes\.io/enforce}' || :

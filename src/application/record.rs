@@ -1,0 +1,56 @@
+//! An Application with a site's answers: what a rollback needs, without the bundle.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+
+use super::answers::Answers;
+use super::fill::{KnownSettings, named};
+use super::{ApplicationSpec, StoreBackup};
+
+/// What a version was installed from. It contains no secret.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct VersionRecord {
+    /// The vendor's name of the application, which may have another one at the site.
+    pub product: String,
+    pub application: ApplicationSpec,
+    /// The values of the settings that are not secret.
+    pub answers: BTreeMap<String, String>,
+    /// The Secret with the others.
+    pub secret: String,
+    /// The Secret with the files that contain secret values; empty if there are none.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub secret_files: String,
+    /// For each secret setting of a store, the oldest Secret with its value. A store is not restarted when another setting changes.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub store_secrets: BTreeMap<String, String>,
+    /// Pods with a `user` meet the Pod Security level `restricted`.
+    #[serde(default)]
+    pub restricted: bool,
+}
+
+impl VersionRecord {
+    /// What its texts are filled in with, where the application is called `name`.
+    pub fn known(&self, name: &str) -> KnownSettings {
+        let secret = self.application.settings.iter().filter(|one| one.secret).map(|one| (one.name.clone(), None));
+        Answers { plain: self.answers.clone(), secret: secret.collect() }.known(name)
+    }
+}
+
+impl ApplicationSpec {
+    /// The commands that back up stores.
+    pub fn store_backups(&self) -> impl Iterator<Item = &StoreBackup> {
+        self.migrate.iter().filter_map(|migrate| migrate.backup.as_ref()).chain(&self.backups)
+    }
+
+    /// The secret settings that stores use. A chart gets the whole Secret, so it may use any.
+    pub fn secrets_of_stores(&self, known: &KnownSettings) -> BTreeSet<&str> {
+        let stores = self.stores.values().filter(|store| known.is_wanted(&store.when));
+        let texts = stores.flat_map(|store| store.env.values().chain(&store.run).chain(store.files.values()));
+        let used: BTreeSet<&str> = texts.flat_map(|text| named(text)).collect();
+        let any = self.charts.iter().any(|chart| chart.store.is_some() && known.is_wanted(&chart.when));
+        let secrets = self.settings.iter().filter(|one| one.secret);
+        secrets.filter(|one| any || one.change.is_some() || used.contains(&*one.name)).map(|one| &*one.name).collect()
+    }
+}

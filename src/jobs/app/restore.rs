@@ -1,0 +1,258 @@
+//! `kk app restore`: replaces the data of an application by a backup, after a safety copy. With a bundle, it first deploys the
+//! application with the backup's settings and secrets, so that an empty cluster needs nothing else.
+
+use std::io::Read;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use secrecy::{ExposeSecret, SecretString};
+use serde_json::{Value, json};
+
+use super::approval::approved;
+use super::backups::unknown;
+use super::change::{carry_out, refused, stages};
+use super::deploy::{self, AppDeployOptions};
+use super::destination::Settings;
+use super::reached::{Opened, ReachedCluster, Seen};
+use super::{AppOutcome, refuse_name, summary};
+use crate::backup::archive::{ArchiveError, Header};
+use crate::event::{Event, Events, phase};
+use crate::jobs::site::{Intent, read_backup_keys};
+use crate::jobs::{JobError, Kind};
+use crate::kube::{Application, ArchiveSource, volumes};
+use crate::ledger::{Backup, BackupPart, Ledger, Purpose, Run, Version, plan};
+use crate::run::Command;
+use crate::{disk, printable, say};
+
+pub struct AppRestoreOptions {
+    /// The application that the backup is of.
+    pub name: String,
+    /// An ID, `latest`, or a file.
+    pub backup: String,
+    pub key: Option<PathBuf>,
+    /// A file with the fields of `spec.backups`.
+    pub settings: Option<PathBuf>,
+    /// Its `name` is that of the application to restore into. Its bundle may be empty.
+    pub deploy: AppDeployOptions,
+}
+
+/// A backup outside the cluster that has been read to its end.
+struct Archive {
+    source: ArchiveSource,
+    header: Header,
+}
+
+/// Verifies the backup, deploys the application if it is not there, asks, and restores.
+pub async fn run(options: AppRestoreOptions, events: Events) -> Result<AppOutcome, JobError> {
+    let AppDeployOptions { cluster: which, install, .. } = &options.deploy;
+    let (name, change) = (options.deploy.name.as_deref().unwrap_or(&options.name), &install.change);
+    [name, &options.name].into_iter().try_for_each(refuse_name)?;
+    approved(&which.read()?, &change.intent)?;
+    let seen = Seen::by(which, &change.connect).await?;
+    let archive = find_archive(&seen, &options, &events).await?;
+    let is_deployed = match (&archive, install.bundle.is_empty()) {
+        (_, true) => true,
+        _ => seen.api().load(name, &events).await?.1.is_some_and(|ledger| ledger.running().is_some()),
+    };
+    if !is_deployed {
+        let deployed =
+            deploy::run(&options.deploy, archive.as_ref().map(|archive| &archive.header), events.clone()).await?;
+        if !matches!(change.intent, Intent::Run) {
+            let message =
+                "This plan covers the deployment. Once that has run, the same command plans the restore.".to_owned();
+            events.emit(Event::Warning { message });
+            // Exit code 0 would say that the data is back.
+            return deployed.run.map_or(Ok(AppOutcome { run: None, text: deployed.text }), |_| {
+                Err(JobError::new(Kind::Declined, format!("{name} is deployed, and its data is not restored yet")))
+            });
+        }
+    }
+    let reached = ReachedCluster::to_change(which, which.read()?, Command::AppRestore, change, &events).await?;
+    let Opened { mut application, mut ledger, exists, mut observed, snapshot } =
+        reached.api().open(name, &events).await?;
+    if !exists || (ledger.removed && ledger.candidate.is_none()) {
+        return Err(JobError::new(
+            Kind::Preflight,
+            format!("{name} is not deployed on this cluster; nothing was changed"),
+        )
+        .hint("add -a BUNDLE to deploy it first"));
+    }
+    reached.connected.site.add_bundles(name, &mut ledger)?;
+    volumes::find_lost(&application.kubectl, &snapshot, &ledger, &mut observed).await?;
+    let backup = match archive {
+        Some(Archive { source, header }) => {
+            application.source = Some(source);
+            warn_about(&header, &application, &ledger, &events);
+            Arc::new(adapt(&header, name, &ledger)?)
+        }
+        None => ledger.backup(&options.backup).cloned().ok_or_else(|| unknown(name, &options.backup))?,
+    };
+    refuse_unrestorable(&backup, &observed.lost_claims)?;
+    let refusal = |refusal| refused(format!("the backup {} cannot be restored", backup.id), name, &ledger, &refusal);
+    let plan = plan::restore(&ledger, &observed, &backup).map_err(refusal)?;
+    let shown =
+        (stages(&reached, name, &plan), summary::return_to(name, &ledger, &plan), say!("Restore it?", "确定恢复吗？"));
+    carry_out(&reached, Command::AppRestore, change, shown, Run::new(application, ledger, plan)).await
+}
+
+/// `None` if the backup is on the application's backup volumes.
+async fn find_archive(seen: &Seen, options: &AppRestoreOptions, events: &Events) -> Result<Option<Archive>, JobError> {
+    let (name, wanted) = (&options.name, options.backup.as_str());
+    let of_file = |path: PathBuf| {
+        (
+            path.display().to_string(),
+            Arc::new(move || Ok(Box::new(disk::open(&path)?) as Box<dyn Read + Send>)) as Arc<_>,
+        )
+    };
+    let (location, open) = if Path::new(wanted).is_file() || wanted.contains('/') {
+        of_file(wanted.into())
+    } else {
+        let (application, ledger) = seen.api().load(name, events).await?;
+        if ledger.is_some_and(|ledger| ledger.backup(wanted).is_some()) {
+            if options.deploy.name.as_ref().is_some_and(|other| other != name) {
+                let message = format!(
+                    "the backup {wanted} is on the volumes of {name}, and cannot be restored into another application"
+                );
+                return Err(JobError::new(Kind::Usage, message)
+                    .hint(format!("kk app backup {name} --to FILE takes one that can")));
+            }
+            return Ok(None);
+        }
+        match application.stored.archives.entries.iter().find(|entry| entry.id == wanted && !entry.at_destination) {
+            Some(entry) => of_file(entry.location.clone().into()),
+            None => {
+                let settings =
+                    Settings::of(&seen.cluster, options.settings.as_deref())?.ok_or_else(|| unknown(name, wanted))?;
+                let destination = settings.destination(&seen.hosts, name)?;
+                let found =
+                    destination.list().await?.into_iter().rev().find(|one| wanted == "latest" || one.id == wanted);
+                let id = found.ok_or_else(|| unknown(name, wanted))?.id;
+                (destination.location(&id), Arc::new(move || destination.open(&id)) as crate::kube::Opener)
+            }
+        }
+    };
+    let keys = Arc::new(read_backup_keys(&options.key.clone().unwrap_or_else(|| seen.site.backup_key()))?);
+    let mut source = ArchiveSource { open, keys, sizes: None };
+    let unreadable = |error: ArchiveError| {
+        let hint = matches!(error, ArchiveError::OtherKey)
+            .then_some("name the key of the site that took the backup with --backup-key FILE");
+        let error = JobError::new(Kind::File, format!("the backup {location} cannot be restored; nothing was changed"))
+            .because(error);
+        hint.into_iter().fold(error, JobError::hint)
+    };
+    let (mut header, _) = source.reader().await.map_err(unreadable)?;
+    if header.name != *name {
+        let message = format!(
+            "{location} is a backup of the application {}, not of {name}; nothing was changed",
+            printable::value(&header.name)
+        );
+        return Err(JobError::new(Kind::File, message));
+    }
+    (header.backup.id, header.backup.purpose) = (printable::value(&header.backup.id), Purpose::Archive);
+    phase("verify-backup", "Verify the backup", events, source.verify()).await.map_err(unreadable)?;
+    Ok(Some(Archive { source, header }))
+}
+
+/// Names of charts' objects contain that of the application.
+fn renamed(text: &str, header: &Header, name: &str) -> String {
+    format!("-{text}-").replacen(&format!("-{}-", header.name), &format!("-{name}-"), 1).trim_matches('-').to_owned()
+}
+
+fn refuse_other_product(header: &Header, version: &Version) -> Result<(), JobError> {
+    if header.product == version.record.product {
+        return Ok(());
+    }
+    let (found, wanted) = (printable::value(&header.product), &version.record.product);
+    Err(JobError::new(
+        Kind::File,
+        format!("the backup is of the product {found}, not of {wanted}; nothing was changed"),
+    ))
+}
+
+/// Checks that a version can take the backup, and returns the Secrets of its charts for the application `name`.
+pub(super) fn seed(header: &Header, name: &str, version: &Version) -> Result<Vec<SecretString>, JobError> {
+    refuse_other_product(header, version)?;
+    if header.backup.has_store() {
+        let refusal = |refusal| {
+            refused(format!("the backup {} cannot be restored", header.backup.id), name, &Ledger::default(), &refusal)
+        };
+        plan::needs_migration(&Ledger::default(), &header.backup, version).map_err(refusal)?;
+    }
+    let secret = |text: &str| {
+        let saved: Value = serde_json::from_str(text).ok()?;
+        let release = renamed(saved["metadata"]["annotations"]["meta.helm.sh/release-name"].as_str()?, header, name);
+        let annotations = json!({ "meta.helm.sh/release-name": release, "meta.helm.sh/release-namespace": name });
+        let labels = json!({ "app.kubernetes.io/managed-by": "Helm" });
+        let metadata = json!({ "name": renamed(saved["metadata"]["name"].as_str()?, header, name), "labels": labels, "annotations": annotations });
+        // The file is not trusted: it can create nothing but Secrets.
+        let object = json!({ "apiVersion": "v1", "kind": "Secret", "metadata": metadata, "type": saved["type"], "data": saved["data"] });
+        Some(SecretString::from(object.to_string()))
+    };
+    Ok(header.chart_secrets.iter().filter_map(|saved| secret(saved.0.expose_secret())).collect())
+}
+
+/// The backup with the commands and claims of the deployed application. Commands in the file are never run: anybody can encrypt one.
+fn adapt(header: &Header, name: &str, ledger: &Ledger) -> Result<Backup, JobError> {
+    let mut backup = header.backup.clone();
+    ledger.versions().next().map_or(Ok(()), |version| refuse_other_product(header, version))?;
+    for file in &mut backup.files {
+        let own = match &file.part {
+            BackupPart::Dump(saved) => {
+                let mut dumps = ledger
+                    .current()
+                    .map(|current| &current.version)
+                    .into_iter()
+                    .chain(ledger.versions())
+                    .flat_map(|version| &version.dumps);
+                dumps.find(|dump| dump.store == saved.store && !dump.restore.is_empty()).cloned().map(BackupPart::Dump)
+            }
+            BackupPart::Files { claim, store } => {
+                let claim = [claim.clone(), renamed(claim, header, name)]
+                    .into_iter()
+                    .find(|claim| ledger.volumes.contains_key(claim));
+                claim.map(|claim| BackupPart::Files { claim, store: *store })
+            }
+        };
+        let key = printable::value(&file.part.key());
+        file.part = own.ok_or_else(|| {
+            JobError::new(
+                Kind::Preflight,
+                format!("the backup contains {key}, and the deployed version cannot restore that; nothing was changed"),
+            )
+            .hint("deploy the version that the backup was taken of, with the same settings")
+        })?;
+    }
+    Ok(backup)
+}
+
+fn refuse_unrestorable(backup: &Backup, lost: &std::collections::BTreeSet<String>) -> Result<(), JobError> {
+    let id = &backup.id;
+    for part in backup.parts() {
+        if backup.purpose != Purpose::Archive && lost.contains(&part.backup_claim()) {
+            let message = format!("the backup {id} was on the volume {}, which is lost", part.backup_claim());
+            return Err(JobError::new(Kind::Preflight, message).hint("restore a backup from outside the cluster"));
+        } else if matches!(part, BackupPart::Dump(dump) if dump.restore.is_empty()) {
+            return Err(JobError::new(
+                Kind::Preflight,
+                format!("the vendor provides no command that restores {}", part.key()),
+            ));
+        }
+    }
+    Ok(())
+}
+
+/// Warns about what a restore does not bring back.
+fn warn_about(header: &Header, application: &Application, ledger: &Ledger, events: &Events) {
+    let warn = |message| events.emit(Event::Warning { message });
+    header.left_out.iter().for_each(|reason| warn(format!("Not in the backup: {}", printable::message(reason))));
+    let secret = ledger.current().map_or("", |current| &current.version.record.secret);
+    for (setting, saved) in &header.secrets {
+        if application.secrets.value(secret, setting).is_some_and(|now| now.expose_secret() != saved.0.expose_secret())
+        {
+            warn(format!(
+                "The secret {} had another value when the backup was taken. The current value stays.",
+                printable::value(setting)
+            ));
+        }
+    }
+}

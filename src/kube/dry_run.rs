@@ -1,0 +1,166 @@
+//! Submits the pods of a version to the API server as a dry run. Quotas and Pod Security refuse pods, not their workloads, so without
+//! this a refusal would show only as a timeout, with the services stopped.
+
+use std::time::Duration;
+
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use super::kubectl::{Deadline, is_status};
+use super::objects::{Object, items};
+use super::{Application, helm};
+use crate::event::Event;
+use crate::host::Script;
+use crate::install::application::stores;
+use crate::install::release::rendered;
+use crate::ledger::{Failure, Ledger, Plan, Version};
+use crate::printable;
+
+/// A pod of a workload, without what refers to objects that do not exist yet.
+fn pod_of(object: &Value) -> Option<Value> {
+    let workload = Object::deserialize(object).ok()?;
+    let mut spec = Some(workload.pod_spec().clone()).filter(|spec| spec["containers"].is_array())?;
+    let mut volumes = items(&spec["volumes"]).to_vec();
+    volumes.extend(
+        items(&workload.spec["volumeClaimTemplates"])
+            .iter()
+            .map(|claim| json!({ "name": claim["metadata"]["name"], "emptyDir": {} })),
+    );
+    spec["volumes"] = json!(volumes);
+    spec.as_object_mut()?.retain(|key, _| {
+        !["serviceAccountName", "serviceAccount", "priorityClassName", "runtimeClassName"].contains(&&**key)
+    });
+    let metadata = json!({ "name": format!("{}-dry-run", workload.name()) });
+    Some(json!({ "apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec }))
+}
+
+/// The reasons in kubectl's output that would also stop the real pods.
+fn refusals(output: &str, of_chart: bool) -> Vec<String> {
+    // The pods that are replaced still count against the quota. A chart's pods may have rights through their own ServiceAccount.
+    let is_final = |line: &&str| match of_chart {
+        true => ["violates PodSecurity", "must specify", "usage per"].iter().any(|sign| line.contains(sign)),
+        false => !line.contains("exceeded quota"),
+    };
+    let lines = output.lines().filter(|line| !line.starts_with("Warning:")).filter(is_final);
+    lines
+        .map(|line| line.split_once("\"STDIN\": ").map_or(line, |(_, reason)| reason).replace("-dry-run", ""))
+        .collect()
+}
+
+impl Application {
+    pub(super) async fn validate_once(
+        &mut self,
+        version: &Version,
+        plan: &Plan,
+        ledger: &Ledger,
+    ) -> Result<(), Failure> {
+        if self.validated {
+            return Ok(());
+        }
+        let metadata = json!({ "name": self.name(), "labels": { "name": self.name() } });
+        if self.kubectl.get::<Value>(&["namespace", self.name()]).await?.is_none() {
+            self.kubectl
+                .create(&json!({ "apiVersion": "v1", "kind": "Namespace", "metadata": metadata }).to_string())
+                .await?;
+        }
+        self.validate(version, plan, ledger).await
+    }
+
+    /// Needs the namespace, and changes nothing.
+    pub async fn validate(&mut self, version: &Version, plan: &Plan, ledger: &Ledger) -> Result<(), Failure> {
+        // Kubernetes creates it a moment after the namespace, and refuses pods until then.
+        let mut deadline = Deadline::after(Duration::from_secs(30));
+        while self.kubectl.get::<Value>(&["serviceaccount", "default"]).await?.is_none() && deadline.wait().await {}
+        let new: Vec<&String> =
+            self.delivery.releases.keys().filter(|name| !ledger.releases.contains_key(*name)).collect();
+        let revisions = if new.is_empty() { helm::Revisions::new() } else { helm::revisions(&self.kubectl).await? };
+        for release in new {
+            helm::refuse_foreign(&self.kubectl, &revisions, release).await?;
+        }
+        let job = self.job_object(version, "migrate", false).filter(|_| plan.migration().is_some());
+        let mut own: Vec<Value> = self.delivery.objects.iter().chain(&job).filter_map(pod_of).collect();
+        let schedules = self.delivery.objects.iter().filter(|object| object["kind"] == "CronJob").cloned();
+        own.extend(schedules.map(|mut object| {
+            object["metadata"] =
+                json!({ "name": format!("{}-dry-run", object["metadata"]["name"].as_str().unwrap_or_default()) });
+            object
+        }));
+        let mut reasons = self.submit(own, false).await?;
+        reasons.extend(self.submit(self.pods_of_charts().await?, true).await?);
+        self.validated = reasons.is_empty();
+        if reasons.is_empty() {
+            return Ok(());
+        }
+        let hint = match reasons.concat() {
+            all if all.contains("must specify") => {
+                "the vendor sets resources for these pods, or the site adds a LimitRange with defaults"
+            }
+            all if all.contains("PodSecurity") => {
+                "the vendor sets user for these pods, or the site lowers the Pod Security level of the namespace"
+            }
+            _ => "ask the vendor, or the administrator of the cluster",
+        };
+        Err(Failure::new("the cluster refuses pods of this version")
+            .details(reasons.iter().map(|line| printable::message(line)))
+            .hint(hint))
+    }
+
+    async fn submit(&self, objects: Vec<Value>, of_chart: bool) -> Result<Vec<String>, Failure> {
+        if objects.is_empty() {
+            return Ok(Vec::new());
+        }
+        let list = json!({ "apiVersion": "v1", "kind": "List", "items": objects }).to_string();
+        match self
+            .kubectl
+            .run(
+                &self
+                    .kubectl
+                    .command_with(["create", "--dry-run=server", "--validate=false", "--filename", "-"], &list),
+            )
+            .await
+        {
+            Err(failure) if failure.certain && !is_status(&failure, "AlreadyExists") => {
+                Ok(refusals(&failure.message, of_chart))
+            }
+            Err(failure) if !failure.certain => Err(failure),
+            _ => Ok(Vec::new()),
+        }
+    }
+
+    async fn pods_of_charts(&self) -> Result<Vec<Value>, Failure> {
+        let mut pods = Vec::new();
+        for (name, release) in
+            self.delivery.releases.iter().filter(|(name, _)| *name != self.name() && **name != stores(self.name()))
+        {
+            let script = Script::calling(&rendered(release, &self.delivery.kubernetes), Duration::from_secs(120));
+            let ended = self.kubectl.machine.run(&script).await?;
+            if ended.status != 0 {
+                // A chart that looks objects up may render only against the cluster.
+                let message = format!(
+                    "The pods of {name} cannot be checked in advance: {}",
+                    printable::message(&ended.complaint())
+                );
+                self.events.emit(Event::Warning { message });
+            }
+            let objects = ended.stdout.split("\n---\n").filter_map(|text| serde_yaml::from_str::<Value>(text).ok());
+            pods.extend(objects.filter_map(|object| pod_of(&object)));
+        }
+        Ok(pods)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_full_quota_is_no_refusal_and_a_missing_request_is_one() {
+        let output = "Warning: would violate PodSecurity \"restricted:latest\"\n\
+            Error from server (Forbidden): error when creating \"STDIN\": pods \"web-dry-run\" is forbidden: exceeded quota: q\n\
+            Error from server (Forbidden): error when creating \"STDIN\": pods \"migrate-dry-run\" is forbidden: failed quota: q: must specify requests.cpu\n\
+            Error from server (Forbidden): error when creating \"STDIN\": pods \"db-dry-run\" is forbidden: no security context constraint";
+        let missing = "pods \"migrate\" is forbidden: failed quota: q: must specify requests.cpu";
+        assert_eq!(refusals(output, true), [missing]);
+        assert_eq!(refusals(output, false).len(), 2);
+    }
+}

@@ -1,0 +1,197 @@
+//! kubectl in one namespace, with errors that tell a refusal from a missing answer.
+
+use std::io::{self, Write};
+use std::sync::Arc;
+use std::time::Duration;
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD as BASE64;
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+use tokio::time::{Instant, sleep};
+
+use crate::host::{Machine, MachineError, Script, Shared, quote, quote_all};
+use crate::install::release::Tools;
+use crate::ledger::Failure;
+use crate::printable;
+
+/// How long one call may take.
+const CALL: Duration = Duration::from_secs(360);
+/// How long a change waits for an API server that has disappeared.
+const PATIENCE: Duration = Duration::from_secs(90);
+/// The largest output of kubectl that is read.
+const LARGEST: usize = 64 << 20;
+
+/// Statuses with which the API server says that a request had no effect.
+const REFUSALS: [&str; 8] = [
+    "(NotFound)",
+    "(Forbidden)",
+    "(AlreadyExists)",
+    "(Conflict)",
+    "(Invalid)",
+    "(BadRequest)",
+    " is invalid",
+    "(RequestEntityTooLarge)",
+];
+
+#[derive(Clone)]
+pub struct Kubectl {
+    pub machine: Arc<dyn Machine>,
+    pub tools: Tools,
+    pub namespace: String,
+    /// How long a call that gets no answer is repeated.
+    patience: Duration,
+}
+
+#[derive(Default)]
+struct Bounded(Vec<u8>);
+
+impl Write for Bounded {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        if self.0.len() + bytes.len() > LARGEST {
+            return Err(io::Error::other(format!("kubectl printed more than {} MiB", LARGEST >> 20)));
+        }
+        self.0.write(bytes)
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}
+
+impl From<MachineError> for Failure {
+    fn from(error: MachineError) -> Self {
+        match error {
+            MachineError::Stream { source, .. } => Self::new(printable::chain(&source)),
+            error => Self::unknown(error.chain()),
+        }
+    }
+}
+
+impl Kubectl {
+    /// One that gives up at the first missing answer.
+    pub fn new(machine: Arc<dyn Machine>, tools: Tools, namespace: &str) -> Self {
+        Self { machine, tools, namespace: namespace.to_owned(), patience: Duration::ZERO }
+    }
+
+    /// From now on, waits for an API server that disappears.
+    pub fn be_patient(&mut self) {
+        self.patience = PATIENCE;
+    }
+
+    /// A command line for the shell.
+    pub(super) fn command<T: AsRef<str>>(&self, arguments: impl IntoIterator<Item = T>) -> String {
+        format!("{} --namespace {} {}", self.tools.kubectl(), quote(&self.namespace), quote_all(arguments))
+    }
+
+    /// The same with a document on standard input, which is in no process list.
+    pub(super) fn command_with<T: AsRef<str>>(&self, arguments: impl IntoIterator<Item = T>, input: &str) -> String {
+        format!("printf %s {} | base64 -d | {}", BASE64.encode(input), self.command(arguments))
+    }
+
+    /// Runs a command that is safe to repeat, and returns its output.
+    pub async fn run(&self, command: &str) -> Result<String, Failure> {
+        let (script, deadline) = (Script::calling(command, CALL), Instant::now() + self.patience);
+        loop {
+            let output = Shared::new(Bounded::default());
+            let reason = match self.machine.stream(&script, None, Box::new(output.clone())).await {
+                Ok(ended) if ended.status == 0 => return Ok(String::from_utf8_lossy(&output.lock().0).into_owned()),
+                Ok(ended) if REFUSALS.iter().any(|status| ended.stderr.contains(status)) => {
+                    return Err(Failure::new(printable::message(&ended.complaint())));
+                }
+                Ok(ended) => printable::message(ended.complaint().lines().last().unwrap_or_default()),
+                Err(error) => error.chain(),
+            };
+            if Instant::now() >= deadline {
+                return Err(Failure::unknown(format!("no answer from the API server: {reason}")));
+            }
+            sleep(Duration::from_secs(2)).await;
+        }
+    }
+
+    pub async fn call(&self, arguments: &[&str]) -> Result<String, Failure> {
+        self.run(&self.command(arguments)).await
+    }
+
+    /// `None` if the object does not exist.
+    pub(super) async fn get<T: DeserializeOwned>(&self, arguments: &[&str]) -> Result<Option<T>, Failure> {
+        let text = self.call(&[&["get"], arguments, &["--ignore-not-found", "--output", "json"]].concat()).await?;
+        if text.trim().is_empty() {
+            return Ok(None);
+        }
+        // The error would quote values, and these may be secret.
+        serde_json::from_str(&text)
+            .map_err(|_| Failure::unknown(format!("kubectl get {} printed invalid output", arguments.join(" "))))
+    }
+
+    /// The objects of a list.
+    pub(super) async fn list<T: DeserializeOwned>(&self, arguments: &[&str]) -> Result<Vec<T>, Failure> {
+        #[derive(serde::Deserialize)]
+        struct List<T> {
+            items: Vec<T>,
+        }
+        Ok(self.get::<List<T>>(arguments).await?.map(|list| list.items).unwrap_or_default())
+    }
+
+    /// The same for objects outside the namespace; `None` if the account may not see them.
+    pub(super) async fn list_if_allowed<T: DeserializeOwned>(
+        &self,
+        arguments: &[&str],
+    ) -> Result<Option<Vec<T>>, Failure> {
+        match self.list(arguments).await {
+            Err(failure) if is_status(&failure, "Forbidden") => Ok(None),
+            listed => listed.map(Some),
+        }
+    }
+
+    /// Creates an object, and returns false if it existed.
+    pub(super) async fn create(&self, object: &str) -> Result<bool, Failure> {
+        match self.run(&self.command_with(["create", "--filename", "-"], object)).await {
+            Err(failure) if is_status(&failure, "AlreadyExists") => Ok(false),
+            created => created.map(|_| true),
+        }
+    }
+
+    /// Applies a JSON merge patch to `kind/name`.
+    pub(super) async fn patch(&self, object: &str, patch: &Value) -> Result<(), Failure> {
+        let arguments = ["patch", object, "--type", "merge", "--patch-file", "/dev/stdin"];
+        self.run(&self.command_with(arguments, &patch.to_string())).await.map(drop)
+    }
+
+    /// Deletes objects without waiting for them to be gone.
+    pub(super) async fn delete(&self, arguments: &[&str]) -> Result<(), Failure> {
+        self.call(&[&["delete", "--ignore-not-found", "--wait=false"], arguments].concat()).await.map(drop)
+    }
+
+    /// For the failure of a command that cannot say why it failed: it is certain if the API server answers now.
+    pub(super) async fn confirm(&self, failure: Failure) -> Failure {
+        let certain = failure.certain && self.call(&["get", "--raw", "/version"]).await.is_ok();
+        Failure { certain, ..failure }
+    }
+}
+
+pub(super) fn is_status(failure: &Failure, status: &str) -> bool {
+    failure.certain && failure.message.contains(&format!("({status})"))
+}
+
+/// Paces a loop that waits for the cluster.
+pub(super) struct Deadline {
+    end: Instant,
+    pause: Duration,
+}
+
+impl Deadline {
+    pub fn after(limit: Duration) -> Self {
+        Self { end: Instant::now() + limit, pause: Duration::from_millis(400) }
+    }
+
+    /// Pauses, or returns false when the time is up.
+    pub async fn wait(&mut self) -> bool {
+        if Instant::now() >= self.end {
+            return false;
+        }
+        sleep(self.pause).await;
+        self.pause = (self.pause + Duration::from_millis(100)).min(Duration::from_secs(3));
+        true
+    }
+}
