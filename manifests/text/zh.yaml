@@ -232,17 +232,6 @@ commands:
       other: 恢复到这个名称的应用，例如 shop-test，原应用保持不变
       backup_key: 解密备份的密钥，代替 .kk 目录中的 backup.key
       keys: 配合 --kubeconfig：只接受这个密钥签名的制品包；可以重复
-  app deploy:
-    help: |-
-      把应用升级到制品包里的版本
-
-      先备份和迁移数据，再升级全部服务。任何一步失败，服务和数据一起回滚到原来的版本。可以重复执行：中断的升级会继续，已经符合要求时不做改动。
-    arguments:
-      name: 应用在本现场的名称，例如 shop-test：在单独的命名空间里再装一份同样的应用
-      settings: 保存答案的文件，代替集群配置文件或 kubeconfig 旁边的 NAME.settings.yaml
-      filename: 集群配置文件
-      kubeconfig: 不是由 kk 安装的集群的 kubeconfig，例如 OpenShift 或 RKE2
-      keys: 配合 --kubeconfig：只接受这个密钥签名的制品包；可以重复
       registry: 配合 --kubeconfig：节点拉取镜像的仓库，后面可以带目录
       username: 镜像仓库的用户名；不写则使用 docker login 的登录信息
       password_file: 只包含密码的文件

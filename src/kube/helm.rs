@@ -155,8 +155,8 @@ async fn run(kubectl: &Kubectl, release: &str, script: &str, limit: Duration) ->
 }
 
 pub async fn install(kubectl: &Kubectl, release: &Release, wait: bool) -> Result<u32, Failure> {
-    settle(kubectl, &release.name).await?;
-    run(kubectl, &release.name, &install_part(release, wait), release.timeout).await
+    let exists = settle(kubectl, &release.name).await?.is_some_and(|(_, status)| status != "uninstalled");
+    run(kubectl, &release.name, &install_part(release, exists, wait), release.timeout).await
 }
 
 pub async fn roll_back(

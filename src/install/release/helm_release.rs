@@ -63,9 +63,12 @@ pub fn rendered(release: &Release, kubernetes: &str) -> String {
 }
 
 /// A script that installs or upgrades one release of an application. `wait`: Helm waits for its objects, and then runs its hooks.
-pub fn install_part(release: &Release, wait: bool) -> String {
+pub fn install_part(release: &Release, exists: bool, wait: bool) -> String {
     let (digest, timeout) = (release.digest(), release.timeout.as_secs().to_string());
-    let values = shell::values(&[("digest", &digest), ("timeout", &timeout), ("wait", if wait { "yes" } else { "" })]);
+    // Not `upgrade --install`: it sorts revisions as text, so from the tenth on it mistakes which one is the newest.
+    let verb = if exists { "upgrade --history-max 0" } else { "install --replace" };
+    let wait = if wait { "yes" } else { "" };
+    let values = shell::values(&[("digest", &digest), ("timeout", &timeout), ("verb", verb), ("wait", wait)]);
     looking(release, &[&values, super::HOLDERS, include_str!("take_over.sh"), include_str!("part.sh")].concat())
 }
 

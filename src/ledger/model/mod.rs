@@ -130,7 +130,13 @@ fn converge(cluster: &mut Cluster, mut last: Vec<Command>) {
             commands.reverse();
         }
         for command in commands {
-            match run(cluster, &command) {
+            let result = match (run(cluster, &command), &command) {
+                (Err(Refusal::Skipped { needed, .. }), &Command::Deploy { password, .. }) => {
+                    run(cluster, &Command::Deploy { version: needed.parse().unwrap(), password })
+                }
+                (result, _) => result,
+            };
+            match result {
                 Ok(true) => break,
                 Ok(false) => cluster.fail("6: a command failed without a fault"),
                 Err(_) => {}

@@ -61,6 +61,7 @@ const ENGLISH: &[&str] = &[
     "this page is for browsers on this machine",
     "rmdir -- {}",
     "there is a pair",
+    "upgrade --history-max 0",
     "ulimit -v 8388608; ulimit -t 60; exec \"$0\" \"$@\"",
     "{{name: {}, version: {version}, repo: {}}}",
     "{KUBECTL} --server {}",
