@@ -69,7 +69,7 @@ ok "without a bundle it went back in $seconds s, with its schema and its rows; n
 
 before=$(rows)
 refused application-broken 7 app deploy -a "$work/broken.tar.gz" "${reach[@]}" --yes
-says "$work/log/application-broken.log" 'reader is at .* again, with its data as before' 'pod web-.* is not ready'
+says "$work/log/application-broken.log" 'reader is at .* again' 'pod web-.* is not ready'
 version_is "$old" || fail "the old version does not run after a failure"
 same "the schema" "$old_schema" "$(schema)"
 same "the data" "$before" "$(rows)"

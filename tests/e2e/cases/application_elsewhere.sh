@@ -151,7 +151,7 @@ version_is "${miniflux_versions[0]}"
 [[ $(rows) == "$before" ]] || fail "the data is not as it was"
 ok "without a bundle it went back, with its data, and kk spoke to the API server alone"
 deploy broken 7 broken
-says "$work/log/elsewhere-broken.log" "$name is at .* again, with its data as before"
+says "$work/log/elsewhere-broken.log" "$name is at .* again"
 version_is "${miniflux_versions[0]}"
 ok "a version that never gets ready went back by itself"
 

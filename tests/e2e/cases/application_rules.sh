@@ -85,11 +85,9 @@ for rule in ${KK_RULES-compatible command restore never}; do
     esac
     [[ $(tables ledger) == "$want" ]] || fail "$rule: there are the tables $(tables ledger), not $want"
     [[ $(version_of ledger) == "$runs" ]] || fail "$rule: it is $(version_of ledger), not $runs"
-    [[ $rule != never ]] || says "$work/log/rules-never.log" 'there is no way back from 2.0'
-    if [[ $rule != never ]]; then
-        deploy ledger-3
-        [[ $(version_of ledger) == '2.1 healthy' ]] || fail "$rule: the next version does not run"
-    fi
+    [[ $rule != never ]] || says "$work/log/rules-never.log" 'the migration of 2.0 cannot be rolled back'
+    deploy ledger-3
+    [[ $(version_of ledger) == '2.1 healthy' ]] || fail "$rule: the next version does not run"
     ok "$rule: a version that never gets ready leaves the tables $want"
     remove ledger
 done

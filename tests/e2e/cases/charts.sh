@@ -23,7 +23,7 @@ start_repository() {
 
 export_with_chart() {
     local manifest=$work/manifest-charts.yaml
-    { cat "$work/manifest.yaml"; echo "  charts: [{name: shop, version: 1.0.0, repo: \"http://$repository\"}]"; } >"$manifest"
+    { cat "$work/manifest-$kubernetes_release.yaml"; echo "  charts: [{name: shop, version: 1.0.0, repo: \"http://$repository\"}]"; } >"$manifest"
     bundle=$work/charts.tar.gz
     rm -f "$bundle" "${manifest%.yaml}.lock"
     kk charts-export artifact export -m "$manifest" -o "$bundle" --mirror "*=http://127.0.0.1:${KK_UPSTREAM_PORT:-8480}" \

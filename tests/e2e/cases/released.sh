@@ -12,19 +12,6 @@ asking=
 few_hosts
 reach=(-f "$cluster_file" --known-hosts "$state/known_hosts")
 
-# The program of that commit, as it was built then.
-build_released() {
-    local revision=$1 dir=$2 source
-    source=$(mktemp -d "$(cache_dir)/tmp/released.XXXXXX")
-    git -C "$checkout" archive "$revision" | tar -x -C "$source"
-    local target=${CARGO_TARGET_DIR:-$checkout/target}
-    CARGO_TARGET_DIR=$target cargo build --manifest-path "$source/Cargo.toml" --locked --bin kk \
-        --config 'profile.dev.package."*".debug=false' >"$(log_file released)" 2>&1 ||
-        { tail -n 20 "$(log_file released)" >&2; fail "kk of $revision does not build"; }
-    cp "$target/debug/kk" "$dir/kk"
-    rm -rf "$source"
-}
-
 # On the worker, all the while: a pod that asks for a Service's name twice a second, and the runtime that asks the registry for an image.
 # Each writes down how it went, outside of the pod: some verbs start pods again.
 begin_asking() {

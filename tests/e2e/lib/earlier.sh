@@ -20,3 +20,16 @@ has_program() {
     [[ $(on "$1" sha256sum "$2" | cut -d' ' -f1) == $(sha256sum <"$(built "$3" "$4")/$5" | cut -d' ' -f1) ]] || fail "$1: $2 is not of $3 $4"
     ok "$1 has $3 $4"
 }
+
+# build_released COMMIT DIRECTORY: the binary of that commit.
+build_released() {
+    local revision=$1 dir=$2 source
+    source=$(mktemp -d "$(cache_dir)/tmp/released.XXXXXX")
+    git -C "$checkout" archive "$revision" | tar -x -C "$source"
+    local target=${CARGO_TARGET_DIR:-$checkout/target}
+    CARGO_TARGET_DIR=$target cargo build --manifest-path "$source/Cargo.toml" --locked --bin kk \
+        --config 'profile.dev.package."*".debug=false' >"$(log_file released)" 2>&1 ||
+        { tail -n 20 "$(log_file released)" >&2; fail "kk of $revision does not build"; }
+    cp "$target/debug/kk" "$dir/kk"
+    rm -rf "$source"
+}
