@@ -149,6 +149,7 @@ messages:
   "it is truncated or altered": 文件不完整或已被修改
   "the S3 server answers {status} {code}": S3 服务器返回 {status} {code}
   "the S3 server has stored another size than was sent": S3 服务器保存的大小与上传的不一致
+  "the S3 server sent no upload ID": S3 服务器没有返回上传 ID
   "the S3 server sent no ETag": S3 服务器没有返回 ETag
   "the bucket lists too many objects": 存储桶中的对象过多
   "S3 storage needs endpoint, bucket, accessKeyId and secretAccessKey": S3 存储需要 endpoint、bucket、accessKeyId 和 secretAccessKey

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use bytes::{Buf, Bytes};
 use reqwest::{RequestBuilder, Response};
-use rusty_s3::actions::{CreateMultipartUpload, ListObjectsV2};
+use rusty_s3::actions::ListObjectsV2;
 use rusty_s3::{Bucket, Credentials, S3Action, UrlStyle};
 use secrecy::ExposeSecret;
 use tokio::runtime::Handle;
@@ -96,8 +96,9 @@ impl S3 {
         let key = self.key(id);
         let url = self.bucket.create_multipart_upload(Some(&self.credentials), &key).sign(VALID);
         let text = self.text(self.send(self.client.post(url).body(""))?)?;
-        let upload =
-            Some(CreateMultipartUpload::parse_response(&text).map_err(io::Error::other)?.upload_id().to_owned());
+        // Servers differ in the root element and its namespace.
+        let upload = element(&text, "UploadId").ok_or_else(|| io::Error::other("the S3 server sent no upload ID"))?;
+        let upload = Some(upload.to_owned());
         Ok(Box::new(MultipartUpload { s3: self.clone(), key, upload, part: Vec::new(), etags: Vec::new(), size: 0 }))
     }
 
@@ -116,8 +117,7 @@ impl S3 {
                 Ok(response) if tries == 0 || !response.status().is_server_error() => {
                     let status = response.status();
                     let text = self.text(response).unwrap_or_default();
-                    let code = text.split_once("<Code>").and_then(|(_, rest)| rest.split_once('<'));
-                    let code = printable::value(code.map_or("", |(code, _)| code));
+                    let code = printable::value(element(&text, "Code").unwrap_or_default());
                     return Err(io::Error::other(format!("the S3 server answers {status} {code}")));
                 }
                 // The URL contains the signature.
@@ -131,6 +131,11 @@ impl S3 {
         let download = Download { response, chunk: Bytes::new(), runtime: self.runtime.clone() };
         io::read_to_string(download.take(LARGEST_RESPONSE as u64))
     }
+}
+
+/// The text of the first XML element of this name.
+fn element<'a>(xml: &'a str, name: &str) -> Option<&'a str> {
+    Some(xml.split_once(&format!("<{name}>"))?.1.split_once('<')?.0)
 }
 
 struct Download {
