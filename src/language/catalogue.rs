@@ -97,8 +97,9 @@ pub fn step_in(language: Language, id: &str, title: &str) -> String {
 
 /// A title's own translation comes first: stages of different commands share names, such as `backup`.
 fn title_in(language: Language, title: &str, by_name: impl FnOnce(&HelpTexts) -> Option<String>) -> String {
-    let translated = message_in(language, title).into_owned();
-    texts_in(language).filter(|_| translated == title).and_then(by_name).unwrap_or(translated)
+    super::messages::own_title(language, title)
+        .or_else(|| texts_in(language).and_then(by_name))
+        .unwrap_or_else(|| message_in(language, title).into_owned())
 }
 
 /// The catalogue of a language. It is read once, and never for English.

@@ -89,3 +89,11 @@ fn collect(folder: &Path, source: &mut String) {
         }
     }
 }
+
+#[test]
+fn stages_that_share_a_name_keep_their_own_titles() {
+    let title = |name, title| super::catalogue::phase_in(Chinese, name, title);
+    assert_eq!(title("backup", "Back up the data of store/db"), "备份 store/db 的数据");
+    assert_eq!(title("backup", "Back up the registry"), "备份镜像仓库");
+    assert_eq!(title("images", "Pull images"), "镜像");
+}

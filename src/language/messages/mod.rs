@@ -81,6 +81,19 @@ fn texts_in(language: Language) -> Option<&'static Messages> {
     }
 }
 
+/// The translation of a title, if the section `messages` has one. Templates of parts, such as "Pull {reference}", match too much.
+pub(super) fn own_title(language: Language, title: &str) -> Option<String> {
+    static READ: OnceLock<Option<Messages>> = OnceLock::new();
+    let read = || {
+        let all = MessageCatalogue::built_in().ok()?;
+        Messages::new(MessageCatalogue { composed: BTreeMap::new(), parts: BTreeMap::new(), ..all })
+    };
+    match language {
+        Language::English => None,
+        Language::Chinese => READ.get_or_init(read).as_ref()?.sentence(title, 0),
+    }
+}
+
 impl MessageCatalogue {
     fn built_in() -> Result<Self, serde_saphyr::Error> {
         serde_saphyr::from_str(TEXT)
