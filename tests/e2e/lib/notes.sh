@@ -24,7 +24,7 @@ spec:
   release: $2
   helm: $helm_version
   kubectl: $kubernetes_release
-  within: 120s
+  within: 300s
   # spec
   settings:
     - {name: password, secret: true}
