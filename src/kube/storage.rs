@@ -89,7 +89,7 @@ impl Stored {
         Ok((Self { digests: Some([LEDGER, ARCHIVES].map(digest).into()), archives }, decode(data.get(LEDGER))?))
     }
 
-    /// Fails if somebody else has written the ledger since this run read it.
+    /// Fails if another client has written the ledger since this run read it.
     pub(super) async fn refuse_changed(&self, kubectl: &Kubectl) -> Result<(), Failure> {
         let (now, _) = Self::read(kubectl).await?;
         if now.digest(LEDGER) == self.digest(LEDGER) {

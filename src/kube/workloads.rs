@@ -124,7 +124,7 @@ impl Application {
         let mut observed = Observed::default();
         for (name, (revision, status)) in revisions.iter().filter_map(|(name, all)| Some((name, all.last_key_value()?)))
         {
-            // A deployment repairs a workload that somebody has deleted or scaled to zero.
+            // A deployment repairs a workload that was deleted or scaled to zero.
             let incomplete = expected.iter().any(|part| part.1 == *name && is_missing(part));
             let status = match status.as_str() {
                 "deployed" if !incomplete => HelmStatus::Deployed,

@@ -167,7 +167,7 @@ pub enum Role {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum ReleaseState {
-    /// A change has started, or somebody else has changed it.
+    /// A change has started, or another client has changed it.
     Unknown,
     Installed(Installed),
     Uninstalled,

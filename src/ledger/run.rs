@@ -39,7 +39,7 @@ impl Failure {
 
 /// The cluster that a plan runs on.
 pub trait Target {
-    /// Stores the ledger, unless somebody else has changed it since it was read.
+    /// Stores the ledger, unless another client has changed it since it was read.
     fn save(&mut self, ledger: &Ledger) -> impl Future<Output = Result<(), Failure>>;
     fn observe(&mut self, ledger: &Ledger) -> impl Future<Output = Result<Observed, Failure>>;
     /// Carries out one action. The ledger already contains what was recorded for it.

@@ -1,4 +1,4 @@
-//! What a plan does to an application and its data, in a few lines for whoever approves it. Every line follows from the plan.
+//! What a plan does to an application and its data, in a few lines for the approver. Every line follows from the plan.
 
 use std::collections::{BTreeMap, BTreeSet};
 
