@@ -115,6 +115,8 @@ pub struct Data {
     pub exists: bool,
     /// `None` where it is not known.
     pub version: Option<DataVersion>,
+    /// The version that was deployed when the restored backup was taken, until another one has worked on the data.
+    pub restored_from: Option<String>,
     /// The target of a migration that has not finished.
     pub migrating_to: Option<DataVersion>,
     /// The [`Version::schema`] of each version that is known to work with it.
@@ -298,6 +300,9 @@ impl Ledger {
     pub fn data_origin(&self) -> Option<&str> {
         let current = self.current().map(|current| &current.version);
         let usable = current.is_some_and(|current| self.data.is_readable_by(current));
+        if let Some(origin) = self.data.restored_from.as_deref().filter(|_| !usable) {
+            return Some(origin);
+        }
         let migrated = self.data.version.as_ref().or(self.data.newest()).filter(|_| !usable);
         let found = current.map(|current| current.name()).into_iter().chain(migrated.map(|one| &*one.application));
         found.reduce(|one, other| if is_before(one, other) { other } else { one })

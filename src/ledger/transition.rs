@@ -123,7 +123,9 @@ impl Ledger {
             (Action::StartStores { of: Some(version) }, _) => self.record_stores(version),
             (Action::BackUp { required, .. }, Outcome::Written(files)) => self.record_backup(files, *required),
             (Action::DeleteBackup(deleted), _) => self.backups.retain(|backup| backup.id != deleted.id),
-            (Action::Restore(backup), _) if backup.has_store() => self.replace_data(backup.data.clone(), goal),
+            (Action::Restore(backup), _) if backup.has_store() => {
+                self.replace_data(Data { restored_from: backup.version.clone(), ..backup.data.clone() }, goal);
+            }
             (Action::Restore(_), _) => self.data.damaged.clear(),
             (Action::ChangeSecret { setting, to, .. }, _) => {
                 self.credentials.insert(setting.clone(), Credential { secret: to.clone(), changing_to: None });
@@ -140,7 +142,7 @@ impl Ledger {
             }
             (Action::Migrate { .. }, _) => {
                 self.job = None;
-                self.data.version = self.data.migrating_to.take();
+                (self.data.version, self.data.restored_from) = (self.data.migrating_to.take(), None);
                 self.data.readers.extend(self.data.version.iter().map(|version| version.schema.clone()));
                 self.set_migrated(goal == Goal::Deploy);
             }
@@ -284,7 +286,7 @@ impl Ledger {
 
     /// The services of a version may start, and write.
     fn admit(&mut self, version: &Version) {
-        self.data.exists = true;
+        (self.data.exists, self.data.restored_from) = (true, None);
         self.data.readers.insert(version.schema.clone());
         let data = self.data.version.get_or_insert_with(|| version.data_version());
         data.level = data.level.or(version.level());

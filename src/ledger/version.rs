@@ -80,6 +80,11 @@ impl Version {
         }
     }
 
+    pub fn is_older_than(&self, other: &Self) -> bool {
+        let releases = self.record.application.release.zip(other.record.application.release);
+        releases.map_or_else(|| is_before(self.name(), other.name()), |(own, other)| own < other)
+    }
+
     /// Whether the vendor gave a command that changes this secret in a store.
     pub fn can_change(&self, setting: &str) -> bool {
         self.record.application.settings.iter().any(|one| one.name == setting && one.change.is_some())

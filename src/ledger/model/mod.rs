@@ -15,6 +15,9 @@ use crate::application::Back;
 use cluster::{Cluster, Flaw};
 use product::Product;
 
+/// Seeds whose sequences once broke an invariant, about one in a million.
+const RARE: [u64; 6] = [77_899, 132_974, 329_774, 705_803, 794_252, 996_020];
+
 /// SplitMix64.
 pub struct Random(u64);
 
@@ -172,7 +175,7 @@ fn no_sequence_of_commands_and_faults_loses_data() {
     let products: Vec<Arc<Product>> = (0..300).map(|seed| Arc::new(Product::draw(&mut Random(seed)))).collect();
     // For each broken invariant, the sequence that breaks it soonest.
     let (mut violations, mut restores) = (BTreeMap::new(), 0);
-    for seed in first..first + runs {
+    for seed in (first..first + runs).chain(RARE) {
         let cluster = sequence(seed, &products, false);
         if let Some((invariant, time)) = cluster.violation {
             let soonest = violations.entry(invariant).or_insert((time, seed));

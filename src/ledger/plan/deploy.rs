@@ -35,10 +35,7 @@ pub fn deploy(
     refuse_unfit_data(ledger, version, options)?;
     let secrets = secret_changes(ledger, version, &options.applied_secrets)?;
     let migrates = needs_migration(ledger, version);
-    // A rollback has left a newer image on the volumes, and this version still names the older one.
-    let keeps_stores = !options.allow_downgrade
-        && ledger.changes_engine(version)
-        && ledger.current().is_some_and(|current| current.version.engines == version.engines);
+    let keeps_stores = !options.allow_downgrade && has_older_engine(ledger, version);
     let changes_stores =
         if keeps_stores { ledger.stores_are_changing() } else { differs(ledger, Role::Store, &version.stores) };
     let mut draft = Draft::new(ledger);
@@ -70,6 +67,9 @@ pub fn deploy(
             || (ledger.changes_engine(version) && !keeps_stores)
             || !secrets.is_empty());
 
+    // A rollback returns to the backup of the first attempt, so this one may be the only copy of what was written since.
+    let purpose = if started.is_some() && stops { Purpose::SafetyCopy } else { Purpose::PreUpgrade };
+
     draft.actions.extend([Action::Validate, Action::Begin, Action::CreateSecrets]);
     if !backups.early.is_empty() && !observed.stores_ready {
         draft.revive_stores();
@@ -77,7 +77,7 @@ pub fn deploy(
     }
     draft.push_if(stops, Action::Stop { claims: Vec::new() });
     draft.push_if(!stops && !adopt && ledger.job.is_some(), Action::StopJobs);
-    draft.back_up(Purpose::PreUpgrade, backups.early.clone(), true);
+    draft.back_up(purpose, backups.early.clone(), true);
     // A store's readiness probe may log in with the new password, so a running store gets it first.
     let (early_secrets, late_secrets) =
         if observed.stores_ready { (secrets, Vec::new()) } else { (Vec::new(), secrets) };
@@ -88,13 +88,13 @@ pub fn deploy(
     }
     draft.push(Action::StartStores { of: (!keeps_stores).then(|| version.clone()) });
     draft.actions.extend(late_secrets);
-    draft.back_up(Purpose::PreUpgrade, backups.late.clone(), true);
+    draft.back_up(purpose, backups.late.clone(), true);
     draft.push_if(migrates, Action::Migrate { back, adopt });
     install(&mut draft, Role::Service, &version.services);
     draft.push(Action::Start);
     draft.push_if(version.record.application.check.is_some(), Action::Check);
     draft.push(Action::Commit);
-    if backups.last().is_some() {
+    if backups.last().is_some() && purpose == Purpose::PreUpgrade {
         draft.actions.extend(expired(ledger).cloned().map(Action::DeleteBackup));
     }
     draft.push(Action::Prune);
@@ -123,12 +123,20 @@ fn refuse_unfit_data(ledger: &Ledger, version: &Version, options: &DeployOptions
     version.back().map_or_else(|| refuse_unmigrated(version, data, usable), |_| Ok(()))
 }
 
+/// Whether a rollback has left a newer image on the volumes than the version names.
+fn has_older_engine(ledger: &Ledger, version: &Version) -> bool {
+    ledger.changes_engine(version)
+        && (ledger.current().is_some_and(|current| current.version.engines == version.engines)
+            || ledger.stores.as_ref().is_some_and(|stores| version.is_older_than(&stores.version)))
+}
+
 /// A migration runs again after a rollback, even a compatible one: the old version has written rows since.
 fn needs_migration(ledger: &Ledger, version: &Version) -> bool {
     let deployed = ledger.current().is_some_and(|current| current.version.schema == version.schema);
     let migration = ledger.candidate.as_ref().and_then(|candidate| candidate.migration.as_ref());
     let migrated = migration.is_some_and(|migration| migration.finished && migration.schema == version.schema);
-    version.back().is_some() && !(ledger.data.is_readable_by(version) && (deployed || migrated))
+    let ahead = ledger.data.newest().is_some_and(|newest| newest.is_newer_than(version));
+    version.back().is_some() && !(ledger.data.is_readable_by(version) && (deployed || migrated || ahead))
 }
 
 /// Whether anything but the stores and the data differs from what is recorded.

@@ -148,7 +148,8 @@ fn refuse_skipped(version: &Version, found: &str) -> Result<(), Refusal> {
 /// Refuses data that a version without a migration cannot use. `usable`: some deployed version works with it.
 fn refuse_unmigrated(version: &Version, data: &super::Data, usable: bool) -> Result<(), Refusal> {
     let name = || version.name().to_owned();
-    if let Some(target) = data.migrating_to.as_ref().filter(|_| !usable) {
+    let depends_on = |target: &&super::DataVersion| target.level.is_some() && version.level() >= target.level;
+    if let Some(target) = data.migrating_to.as_ref().filter(|target| !usable || depends_on(target)) {
         return Err(Refusal::HalfMigrated { version: name(), found: target.application.clone() });
     }
     match (version.level(), data.version.as_ref().and_then(|found| found.level)) {

@@ -1,5 +1,7 @@
 //! A simulated cluster: a database and a volume that are sets of rows, Helm releases, a Job, and faults at every call.
 
+mod invariants;
+
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -8,7 +10,7 @@ use super::{Command, Random, Target};
 use crate::application::Back;
 use crate::ledger::{
     Action, Backup, BackupFile, BackupPart, Failure, Goal, HelmRevision, HelmStatus, Ledger, Observed, Outcome, Plan,
-    Purpose,
+    Purpose, Role,
 };
 
 /// What is wrong with the version that is deployed.
@@ -142,17 +144,6 @@ impl Cluster {
         self.log(|cluster| format!("{command:?}, flaw {:?}; {:?}", cluster.flaw, cluster.content));
     }
 
-    pub fn fail(&mut self, invariant: &str) {
-        self.log(|_| format!("VIOLATION {invariant}"));
-        self.violation.get_or_insert_with(|| (invariant.to_owned(), self.clock));
-    }
-
-    pub fn require(&mut self, condition: bool, invariant: &str) {
-        if !condition {
-            self.fail(invariant);
-        }
-    }
-
     pub fn log(&mut self, line: impl FnOnce(&Self) -> String) {
         if self.tracing && self.violation.is_none() {
             let line = line(self);
@@ -211,42 +202,6 @@ impl Cluster {
 
     fn has_writer(&self) -> bool {
         self.services().next().is_some() || self.job.as_ref().is_some_and(|job| !job.succeeded)
-    }
-
-    fn check_state(&mut self) {
-        let listed = self.ledger.backups.iter().filter(|backup| backup.complete);
-        let contents: Option<Vec<&Content>> = listed.map(|backup| self.files.get(&backup.id)).collect();
-        let kept = contents.map(|all| all.iter().fold(self.rows(), |rows, one| rows | one.rows | one.files));
-        self.require(kept.is_some(), "7: a listed backup has no file");
-        self.require(self.acknowledged & !kept.unwrap_or(0) == 0, "1: a row is neither in the store nor in a backup");
-        let Content { level, half_migrated, half_restored, .. } = self.content;
-        let readable = |(version, _)| !half_restored && self.product.reads(version, level, half_migrated);
-        let all_read = self.services().all(readable);
-        self.require(all_read, "5: a service runs on data that it cannot read");
-        let foreign = self.releases.get("foreign").is_some_and(|one| one.installed && one.revisions.len() == 1);
-        self.require(foreign, "4: another owner's release was changed");
-    }
-
-    /// Pods, ledger and database agree.
-    pub fn check_running(&mut self) {
-        let Some(version) = self.ledger.running().map(|running| running.version.clone()) else { return };
-        let wanted = revision_of(&version.fingerprint);
-        let services: Vec<Revision> = self.services().collect();
-        self.require(services == vec![wanted; version.services.len()], "6: the ledger names other services than run");
-        self.require(self.store_runs(), "6: the store does not run");
-        self.require(self.volume.is_some_and(|(_, accepted)| accepted == wanted.1), "6: the services are locked out");
-    }
-
-    /// After a plan has succeeded. `rows`: those in the store before it.
-    pub fn check_promises(&mut self, plan: &Plan, rows: u64) {
-        match plan.goal {
-            Goal::Deploy | Goal::Rollback | Goal::Restore if plan.version.is_some() => self.check_running(),
-            Goal::Remove => self.require(self.rows() == rows, "4: remove changed the data"),
-            _ => {}
-        }
-        if plan.backs_up().any(|part| matches!(part, BackupPart::Dump(_))) {
-            self.require(self.backed_up >= self.command_began, "7: the promised backup was not taken");
-        }
     }
 
     pub fn observed(&self, ledger: &Ledger) -> Observed {
@@ -340,19 +295,15 @@ impl Cluster {
         Ok(Outcome::Changed)
     }
 
-    /// Invariant 3, where the vendor names a backup.
-    fn require_backup(&mut self, plan: &Plan, since: i64, invariant: &str) {
-        let named = plan.version.as_ref().is_some_and(|version| !version.dumps.is_empty());
-        if named && plan.goal == Goal::Deploy && self.content.rows != 0 {
-            self.require(self.backed_up >= since, invariant);
-        }
-    }
-
     fn apply(&mut self, action: &Action, plan: &Plan, ledger: &Ledger, fault: Fault) -> Result<Outcome, Failure> {
         let half = matches!(fault, Fault::HalfError | Fault::LostDuring);
         let failed = |what: &str| Err(Failure::new(what));
         let job = || ledger.job.as_ref().map(|job| job.name.clone()).unwrap_or_default();
         let traits = plan.version.as_ref().map(|version| self.product.traits[Product::index_of(version)]);
+        if matches!(action, Action::Install(_, Role::Service) | Action::Start) && self.content.level == 0 {
+            // A version without a migration sets up an empty database by itself.
+            self.content.level = traits.filter(|traits| traits.back.is_none()).map_or(0, |traits| traits.level);
+        }
         match action {
             Action::Verify(backup) if !self.files.contains_key(&backup.id) => return failed("no such file"),
             Action::StopJobs => self.job = None,
@@ -379,10 +330,6 @@ impl Cluster {
                     // A store that has not run since an earlier attempt cannot have been written to.
                     let since = if self.store_runs() { self.command_began } else { 1 };
                     self.require_backup(plan, since, "3: a new store image meets data without a backup");
-                }
-                if !is_store && self.content.level == 0 {
-                    // A version without a migration sets up an empty database by itself.
-                    self.content.level = traits.filter(|traits| traits.back.is_none()).map_or(0, |traits| traits.level);
                 }
                 let broken = self.flaw == if is_store { Flaw::Store } else { Flaw::Service };
                 return Ok(self.install(&release.name, revision, broken));
@@ -418,10 +365,8 @@ impl Cluster {
                 return if broken { failed("a service is not ready") } else { Ok(Outcome::Changed) };
             }
             Action::DeleteBackup(backup) => {
-                // The stated retention rule applies to pre-upgrade backups alone.
                 self.require(!backup.complete || backup.purpose == Purpose::PreUpgrade, "1: a safety copy was deleted");
-                let content = self.files.remove(&backup.id).filter(|_| backup.complete).unwrap_or_default();
-                self.acknowledged &= !(content.rows & !self.content.rows);
+                self.files.remove(&backup.id);
             }
             Action::Prune => {
                 let needed = ledger.needed_revisions();
@@ -453,6 +398,11 @@ impl Target for &mut Cluster {
     async fn save(&mut self, ledger: &Ledger) -> Result<(), Failure> {
         let fault = self.draw_fault();
         if matches!(fault, Fault::None | Fault::LostAfter) {
+            // The stated retention rule applies to pre-upgrade backups alone.
+            let listed = self.ledger.backups.iter().filter(|old| old.complete && old.purpose == Purpose::PreUpgrade);
+            for expired in listed.filter(|old| ledger.backup(&old.id).is_none()) {
+                self.acknowledged &= !(self.files[&expired.id].rows & !self.content.rows);
+            }
             self.ledger = ledger.clone();
         }
         if fault == Fault::None {
