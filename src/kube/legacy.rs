@@ -354,3 +354,60 @@ impl Deriver<'_> {
         self.remains.history.iter().map(attempt).collect()
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use base64::Engine;
+    use base64::engine::general_purpose::STANDARD as BASE64;
+
+    use super::*;
+    use crate::ledger::{Observed, plan};
+
+    /// The ledger of a namespace that the case `application_released` has saved.
+    fn taken_over(sample: &str) -> Ledger {
+        let file =
+            std::fs::File::open(format!("{}/tests/released/4f0cbc98-{sample}.json.gz", env!("CARGO_MANIFEST_DIR")));
+        let objects: Vec<Value> = serde_json::from_reader(flate2::read::GzDecoder::new(file.unwrap())).unwrap();
+        let (mut remains, mut secrets) = (Remains::default(), Secrets::default());
+        for value in objects {
+            let object = Object::deserialize(&value).unwrap();
+            if let (Some("helm"), Some(release)) = (object.label("owner"), object.label("name")) {
+                let (revision, status) =
+                    (object.label("version").unwrap().parse().unwrap(), object.label("status").unwrap());
+                remains.revisions.entry(release.to_owned()).or_default().insert(revision, status.to_owned());
+                remains.history.extend(old_revision(&value).filter(|_| release == "notes"));
+            } else if object.kind == "Secret" {
+                let text =
+                    |data: &Value| String::from_utf8(BASE64.decode(data.as_str().unwrap()).unwrap()).unwrap().into();
+                let values = value["data"].as_object().unwrap().iter().map(|(key, data)| (key.clone(), text(data)));
+                secrets.0.insert(object.name().to_owned(), values.collect());
+            } else if object.name() == "notes-change" {
+                remains.change = value;
+            } else {
+                remains.snapshot.0.push(object);
+            }
+        }
+        Deriver { name: "notes", secrets: &secrets, remains: &remains }.ledger().unwrap()
+    }
+
+    #[test]
+    fn an_application_of_4f0cbc98_is_rolled_back_with_a_safety_copy() {
+        for (sample, running, pending) in
+            [("upgraded", "2.0.0", None), ("half-deployed", "1.0.0", Some(Pending::Deploy))]
+        {
+            let ledger = taken_over(sample);
+            assert_eq!((ledger.running().unwrap().version.name(), &ledger.pending), (running, &pending));
+            let plan = plan::rollback(&ledger, &Observed { stores_ready: true, ..Observed::default() }).unwrap();
+            let steps = plan.actions.iter().map(|action| action.name()).collect::<Vec<_>>().join(" ");
+            assert!(steps.contains("stop backup") && steps.find("backup") < steps.find("restore"), "{sample}: {steps}");
+            assert_eq!(plan.version.unwrap().name(), "1.0.0");
+        }
+    }
+
+    #[test]
+    fn data_that_4f0cbc98_has_left_is_known_with_its_password() {
+        let ledger = taken_over("removed");
+        assert!(ledger.removed && ledger.data.exists);
+        assert_eq!(ledger.credentials["password"].secret, "notes-settings-1");
+    }
+}

@@ -211,7 +211,8 @@ fn released(release: &Release) -> Step {
 #[cfg(test)]
 mod tests {
     use std::io::Write;
-    use std::process::{Command, Stdio};
+    use std::path::Path;
+    use std::process::{Command, Output, Stdio};
 
     use serde_json::{Value, json};
 
@@ -243,24 +244,28 @@ case $1 in
 esac
 "#;
 
-    /// Installs a release where a StorageClass `fast` is there that names this release as its owner. Gives what kk says.
-    fn installed_over(owner: &str) -> Result<(), String> {
-        let folder = tempfile::tempdir().unwrap();
-        let state = folder.path().display();
-        std::fs::write(folder.path().join("helm"), HELM).unwrap();
-        std::fs::write(folder.path().join("chart.base64"), "").unwrap();
+    /// Installs the release `shop` with this script as Helm. `preamble` defines kubectl.
+    fn install(state: &Path, helm: &str, preamble: &str) -> Output {
+        std::fs::write(state.join("helm"), helm).unwrap();
+        std::fs::write(state.join("chart.base64"), "").unwrap();
         let script = format!(
-            "export STATE={state}\nchmod +x {state}/helm\n\
-             kubectl() {{ case $* in *' get namespace '*) echo namespace/shop ;; *' get StorageClass fast '*) echo '{owner} default' ;; \
-             *' annotate '*'release-name=shop '*) : >{state}/owned ;; esac; }}\n\
-             kk_name=shop kk_namespace=shop kk_folder={state} kk_program={state}/helm kk_kubeconfig=x kk_digest=d kk_wait=yes kk_timeout=9 kk_tries=1 kk_pause=0\n\
+            "chmod +x $STATE/helm\n{preamble}\n\
+             kk_name=shop kk_namespace=shop kk_folder=$STATE kk_program=$STATE/helm kk_kubeconfig=x kk_digest=d kk_wait=yes kk_timeout=9 kk_tries=1 kk_pause=0\n\
              {}{}{}kk_release",
             functions(&tools()),
             include_str!("take_over.sh"),
             include_str!("release.sh")
         );
-        // As scripts for hosts run.
-        let output = Command::new("sh").args(["-e", "-c", &script]).output().unwrap();
+        Command::new("sh").args(["-e", "-c", &script]).env("STATE", state).output().unwrap()
+    }
+
+    /// Installs a release over a StorageClass `fast` that names `owner` as its release.
+    fn installed_over(owner: &str) -> Result<(), String> {
+        let kubectl = format!(
+            "kubectl() {{ case $* in *' get namespace '*) echo namespace/shop ;; *' get StorageClass fast '*) echo '{owner} default' ;; \
+             *' annotate '*'release-name=shop '*) : >$STATE/owned ;; esac; }}"
+        );
+        let output = install(tempfile::tempdir().unwrap().path(), HELM, &kubectl);
         if output.status.success() { Ok(()) } else { Err(String::from_utf8(output.stderr).unwrap()) }
     }
 
@@ -289,21 +294,11 @@ case $1 in
 esac
 "#;
         for away in 1..6 {
-            let folder = tempfile::tempdir().unwrap();
-            let state = folder.path().display();
-            std::fs::write(folder.path().join("helm"), helm).unwrap();
-            std::fs::write(folder.path().join("chart.base64"), "").unwrap();
-            let script = format!(
-                "export STATE={state} AWAY={away}\nchmod +x {state}/helm\nkubectl() {{ echo namespace/shop; }}\n\
-                 kk_name=shop kk_namespace=shop kk_folder={state} kk_program={state}/helm kk_kubeconfig=x kk_digest=d kk_wait=yes kk_timeout=9 kk_tries=1 kk_pause=0\n\
-                 {}{}{}kk_release",
-                functions(&tools()),
-                include_str!("take_over.sh"),
-                include_str!("release.sh")
-            );
-            let output = Command::new("sh").args(["-e", "-c", &script]).output().unwrap();
-            assert!(!output.status.success() && folder.path().join("asked").exists(), "{away}");
-            assert!(!folder.path().join("uninstalled").exists(), "uninstalled when question {away} got no answer");
+            let state = tempfile::tempdir().unwrap();
+            let output =
+                install(state.path(), helm, &format!("export AWAY={away}\nkubectl() {{ echo namespace/shop; }}"));
+            assert!(!output.status.success() && state.path().join("asked").exists(), "{away}");
+            assert!(!state.path().join("uninstalled").exists(), "uninstalled when question {away} got no answer");
         }
     }
 

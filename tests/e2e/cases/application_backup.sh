@@ -87,7 +87,7 @@ node_of_the_store_is_lost() {
     is_absent_on node1 "/etc/systemd/system/kk-app-backup-$app.timer"
     write_notes 5
     lab kill node4
-    kubectl taint node node1 node-role.kubernetes.io/control-plane- >/dev/null
+    on node1 kubectl --kubeconfig /etc/kubernetes/admin.conf taint node node1 node-role.kubernetes.io/control-plane- >/dev/null
     kk delete-node delete node node4 --gone "${reach[@]}" --yes
     mv "$(without node4)" "$cluster_file"
     sed -i 's/^    worker: \[\]/    worker: [node1]/' "$cluster_file"

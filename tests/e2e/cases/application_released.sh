@@ -10,6 +10,14 @@ source "$checkout/tests/e2e/lib/earlier.sh"
 
 with_old() { KK=$old_kk record=/dev/null "$@"; }
 
+# save_sample NAME: with KK_SAMPLES=tests/released, what that release has left, for the unit tests of src/kube/legacy.rs.
+save_sample() {
+    [[ ${KK_SAMPLES:-} ]] || return 0
+    in_app get secrets,configmaps,deployments,statefulsets,jobs,pods,persistentvolumeclaims -o json |
+        jq -c '[.items[] | select(.metadata.name != "kube-root-ca.crt" and .type != "kubernetes.io/dockerconfigjson")]' |
+        gzip -9n >"$KK_SAMPLES/4f0cbc98-$1.json.gz"
+}
+
 upgraded_and_rolled_back() {
     local copy
     remove_notes
@@ -17,6 +25,7 @@ upgraded_and_rolled_back() {
     write_notes 10
     with_old deploy_notes 2
     write_notes 5
+    save_sample upgraded
     with_old notes_do rollback
     is_at 1 10 v1
     same "the release in the receipt" 1 "$(run_kk receipt "${reach[@]}" --application "$app" --output json 2>/dev/null | jq 'select(.receipt).release')"
@@ -35,6 +44,7 @@ half_deployed() {
     with_old deploy_notes 1
     write_notes 10
     with_old killed_at start 0 app deploy -a "$work/notes-2.tar" || fail "kk was not killed"
+    save_sample half-deployed
     write_notes 100
     notes_do rollback
     is_at 1 10 v1
@@ -46,6 +56,7 @@ removed() {
     with_old deploy_notes 1
     write_notes 10
     with_old notes_do remove
+    save_sample removed
     deploy_fails bad 7 "$app is removed again"
     deploy_notes 1
     is_at 1 10 v1
