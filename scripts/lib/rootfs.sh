@@ -2,7 +2,7 @@
 # Debian root file systems, for the images that need more than one binary and for the lab's hosts.
 
 # debian_root DIR PACKAGE...
-# A minimal Debian 12 with PACKAGEs, without what nobody reads in an image.
+# A minimal Debian 12, or that of $suite, with PACKAGEs, without what nobody reads in an image.
 debian_root() {
     local dir=$1 include
     shift
@@ -13,7 +13,7 @@ debian_root() {
         --dpkgopt='path-exclude=/usr/share/man/*' \
         --dpkgopt='path-exclude=/usr/share/info/*' \
         --dpkgopt='path-exclude=/usr/share/locale/*' \
-        bookworm "$dir" >>"$(log_file mmdebstrap)" 2>&1 || die "mmdebstrap failed: see $(log_file mmdebstrap)"
+        "${suite:-bookworm}" "$dir" >>"$(log_file mmdebstrap)" 2>&1 || die "mmdebstrap failed: see $(log_file mmdebstrap)"
     rm -rf "$dir"/var/lib/apt/lists/* "$dir"/var/cache/apt/* "$dir"/var/cache/debconf/* "$dir"/var/log/* \
         "$dir"/etc/resolv.conf "$dir"/etc/hostname "${dir:?}"/dev/*
 }
@@ -30,14 +30,14 @@ pack_root() {
         --numeric-owner --xattrs --xattrs-include=security.capability -c .
 }
 
-# add_packages ROOT PACKAGE...: installs further packages of Debian 12 into a root, with what it lacks of what they need.
+# add_packages ROOT PACKAGE...: installs further packages of Debian 12, or of $suite, into a root, with what it lacks of what they need.
 add_packages() {
     local root=$1 archives
     shift
     archives=$root/var/cache/apt/added
     mkdir -p "$archives/partial"
     {
-        apt_of bookworm -o "Dir::State::status=$root/var/lib/dpkg/status" -o "Dir::Cache::archives=$archives" \
+        apt_of "${suite:-bookworm}" -o "Dir::State::status=$root/var/lib/dpkg/status" -o "Dir::Cache::archives=$archives" \
             --download-only --no-install-recommends -y install "$@" &&
             chroot "$root" sh -c 'DEBIAN_FRONTEND=noninteractive dpkg --force-unsafe-io --install /var/cache/apt/added/*.deb'
     } >>"$(log_file packages)" 2>&1 || die "$* cannot be installed: see $(log_file packages)"
