@@ -148,6 +148,8 @@ spec:
             - name: CNI_MTU
               valueFrom: {configMapKeyRef: {name: calico-config, key: veth_mtu}}
             - {name: SLEEP, value: "false"}
+            # The image has its own copies of these, and the hosts have those of the bundle.
+            - {name: SKIP_CNI_BINARIES, value: "bandwidth,host-local,loopback,portmap,tuning"}
           securityContext: {privileged: true}
           volumeMounts:
             - {name: cni-plugins, mountPath: /host/opt/cni/bin}

@@ -7,6 +7,6 @@ chart: {name: headlamp, version: 1.0.0}
 needs: [monitoring]
 images:
   - ghcr.io/headlamp-k8s/headlamp:v0.45.0
-  - docker.io/library/haproxy:2.6.12
+  - docker.io/library/haproxy:3.2.26
   # For terminals.
   - docker.io/victoriametrics/victoria-metrics:v1.151.0

@@ -3,5 +3,5 @@ namespace: monitoring
 chart: {name: logging, version: 1.0.0}
 needs: [local-path]
 images:
-  - docker.io/victoriametrics/victoria-logs:v1.52.1
-  - docker.io/victoriametrics/vlagent:v1.52.1
+  - docker.io/victoriametrics/victoria-logs:v1.53.0
+  - docker.io/victoriametrics/vlagent:v1.53.0

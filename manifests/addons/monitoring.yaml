@@ -10,6 +10,6 @@ images:
   - docker.io/victoriametrics/victoria-metrics:v1.151.0
   # Evaluates the rules with the engine victoriametrics.
   - docker.io/victoriametrics/vmalert:v1.151.0
-  - docker.io/library/haproxy:2.6.12
+  - docker.io/library/haproxy:3.2.26
   # Made of kk itself.
   - kk.local/kk:v0.1.0

@@ -16,7 +16,7 @@ spec:
     etcd: {version: v3.6.15}
     containerRuntimes:
       - type: containerd
-        version: v2.2.9
+        version: v2.3.6
     runc: {version: v1.4.3}
     crictl: {version: v1.36.0}
     docker-registry: {version: v3.1.2}
@@ -29,5 +29,5 @@ spec:
     - registry.k8s.io/coredns/coredns:v1.13.1
     - ghcr.io/flannel-io/flannel:v0.28.4
     - ghcr.io/flannel-io/flannel-cni-plugin:v1.9.1-flannel1
-    - docker.io/library/haproxy:2.6.12
+    - docker.io/library/haproxy:3.2.26
     - docker.io/library/nginx:1.22.1

@@ -447,3 +447,12 @@
 "for KubeSphere 3 and older releases": 用于 KubeSphere 3 及更早的版本
 "only for the checks before hosts are changed": 只用于改动主机之前的检查
 "only for changes of applications": 只用于对应用的变更
+"Add the cluster's rules to firewalld or ufw.": "在 firewalld 或 ufw 中添加集群的规则。"
+"Other tags for images of the addons whose chart is part of kk, such as docker.io/victoriametrics/vlagent:v1.54.0. (kk)": "为内置 chart 的 addon 指定其他 tag 的镜像，例如 docker.io/victoriametrics/vlagent:v1.54.0。（kk）"
+"Set it to permissive, now and after a reboot.": "设为宽容模式，重启后仍然有效。"
+"Stop and disable the firewall, as KubeKey does.": "与 KubeKey 一样，停止并禁用防火墙。"
+"configure adds the cluster's rules to firewalld or ufw, and disable turns the firewall off. auto is configure on new hosts, and unchanged on hosts that were installed without rules. (kk)": "configure 在 firewalld 或 ufw 中添加集群的规则，disable 关闭防火墙。auto 对新主机相当于 configure，对安装时没有添加规则的主机相当于 unchanged。（kk）"
+"configure on new hosts; unchanged on hosts that were installed without rules.": "新主机按 configure 处理；安装时没有添加规则的主机按 unchanged 处理。"
+"permissive turns enforcement off, now and after a reboot. kk labels the files that it installs in either case. (kk)": "permissive 切换到宽容模式，重启后仍然有效。无论哪种设置，kk 都会给自己安装的文件打标签。（kk）"
+"permissive turns enforcement off; unchanged does not turn it on again": "permissive 切换到宽容模式；改回 unchanged 不会恢复强制模式"
+"rules are added, or the firewall is disabled; unchanged undoes neither": "添加规则或禁用防火墙；改为 unchanged 不会撤销"

@@ -8,6 +8,71 @@
 # `cargo test --lib messages::` prints the entries that are missing, ready to be pasted here.
 
 messages:
+  # hosts, pins and the probe
+  "Check the registry with kk registry status, and that nodes may connect to it.": "请用 kk registry status 检查镜像仓库，并确认节点可以连接它。"
+  "{name} on {node} cannot pull its image": "{node} 上的 {name} 无法拉取镜像"
+  "{name} on {node} keeps crashing": "{node} 上的 {name} 反复崩溃"
+  "the catalog has invalid pins": "内置目录中有无效的版本"
+  "the list of pins cannot be made": "无法生成默认版本列表"
+  "KKZONE={zone}: downloading through public mirrors. What has no digest in the catalog or in the lock is taken as they serve it.": "KKZONE={zone}：通过公共镜像站下载。内置目录和锁文件中都没有摘要的内容，以镜像站提供的为准。"
+  "{name} {version} for {arch} is not the published build: its digest is {served}, not {known}.": "{arch} 架构的 {name} {version} 不是官方构建：摘要是 {served}，应为 {known}。"
+  "{}. For another version, write {line}": "{}。要换用其他版本，请写 {line}"
+  "invalid probe request": "探测请求无效"
+  "the probe cannot listen": "探测进程无法监听端口"
+  "no control plane answers": "没有控制平面节点响应"
+  "no probe pod was created": "探测 Pod 未被创建"
+  "other nodes failed first": "其他节点已先失败"
+  "the Service {NAME} has no address": "Service {NAME} 没有地址"
+  "the bundle has no probe image": "制品包里没有探测镜像"
+  "the bundle's kk does not run as a probe": "制品包里的 kk 无法作为探测进程运行"
+  "the node has no capacity for a probe pod": "节点没有余量运行探测 Pod"
+  "the node is not ready": "节点未就绪"
+  "the registry has no probe image": "镜像仓库里没有探测镜像"
+  "write the full name with a tag; for a published chart, list it in spec.charts and its images in spec.images": "请写带 tag 的完整名称；上游 chart 请写进 spec.charts，其镜像写进 spec.images"
+  "{image:?} replaces no image of an addon whose chart is part of kk": "{image} 不对应任何内置 chart 的 addon 镜像"
+  "unknown: its check got no answer": "未知：检查没有得到响应"
+  "the check of \"{}\" got no answer": "检查“{}”时没有得到响应"
+  "Install {debian} (Debian, Ubuntu) or {red_hat} (Red Hat and its derivatives) from the installation media: kk cannot unpack the bundle's packages yet.": "请从系统安装介质安装 {debian}（Debian、Ubuntu）或 {red_hat}（Red Hat 系）：缺少它们时，kk 无法解压制品包里的软件包。"
+  "Install the module {module} from the installation media (kernel-modules-extra in the RHEL family, linux-modules-extra on Ubuntu){instead}.": "请从系统安装介质安装模块 {module}（Red Hat 系是 kernel-modules-extra，Ubuntu 是 linux-modules-extra）{instead}。"
+  "Remove the lines for {module} from that file{instead}.": "请从该文件中删除 {module} 的相关行{instead}。"
+  "{file} forbids loading the kernel module {module}, and {because}": "{file} 禁止加载内核模块 {module}，而{because}"
+  "Install policycoreutils from the installation media, or set spec.system.selinux to permissive.": "请从系统安装介质安装 policycoreutils，或者把 spec.system.selinux 设为 permissive。"
+  "SELinux is enforcing, now or after a reboot, and kk cannot label its files without restorecon": "SELinux 当前或重启后为 enforcing，没有 restorecon，kk 无法给文件打标签"
+  "Calico needs an x86-64-v2 CPU, and this one lacks {}": "Calico 需要 x86-64-v2 的 CPU，而这台主机缺少 {}"
+  "Give the virtual machine the CPU model of its hypervisor instead of qemu64 or kvm64, or set network.plugin to flannel.": "请把虚拟机的 CPU 型号从 qemu64 或 kvm64 改为宿主机直通，或者把 network.plugin 设为 flannel。"
+  "Install a newer kernel, or set network.plugin to flannel.": "请升级内核，或者把 network.plugin 设为 flannel。"
+  "Use a newer operating system, or a bundle with containerd 2.3 or later, which is static.": "请使用更新的操作系统，或者使用带 containerd 2.3 及以上版本（静态链接）的制品包。"
+  "the bundle's containerd {containerd} needs glibc {needed}, and the host has {found}": "制品包里的 containerd {containerd} 需要 glibc {needed}，而主机上是 {found}"
+  "{plugin} needs kernel 5.10 or that of RHEL 8, and the host has {}": "{plugin} 需要 5.10 或 RHEL 8 的内核，而主机上是 {}"
+  "In its input and forward chains, accept the addresses of all hosts and {pods}. Or set spec.system.firewall to disable.": "请在它的 input 和 forward 链中放行所有主机的地址和 {pods}，或者把 spec.system.firewall 设为 disable。"
+  "Remove that line. If that file is applied again, as by sysctl -p, pods lose their network.": "请删除这一行。该文件再次生效时（例如执行 sysctl -p），Pod 网络会中断。"
+  "Run systemctl disable --now fapolicyd. Or allow /usr/local/, /opt/cni/, /var/lib/kk/, /var/lib/kubelet/, /var/lib/containerd/ and /run/containerd/ in /etc/fapolicyd/rules.d, and add fapolicyd to spec.preflight.ignore.": "请执行 systemctl disable --now fapolicyd。或者在 /etc/fapolicyd/rules.d 中放行 /usr/local/、/opt/cni/、/var/lib/kk/、/var/lib/kubelet/、/var/lib/containerd/ 和 /run/containerd/，并把 fapolicyd 加入 spec.preflight.ignore。"
+  "Set spec.system.firewall to configure, or allow all traffic from the other hosts and from {pods}.": "请把 spec.system.firewall 设为 configure，或者放行来自其他主机和 {pods} 的所有流量。"
+  "fapolicyd is running, and denies binaries that are not from a package": "fapolicyd 正在运行，会拒绝执行不是来自软件包的二进制文件"
+  "{} is on, and may block connections between the hosts": "{} 已开启，可能阻断主机之间的连接"
+  "{} sets {} to 0, and pods need it to be 1": "{} 把 {} 设为 0，而 Pod 需要它为 1"
+  "packets of {mtu} bytes are lost": "{mtu} 字节的数据包丢失"
+  "{name} does not resolve to {expected}": "{name} 没有解析到 {expected}"
+  "A firewall on or between these nodes probably blocks {transport}, or does not forward packets of pods.": "这些节点上或节点之间的防火墙可能阻断了 {transport}，或者不转发 Pod 的流量。"
+  "A firewall on the control planes probably blocks the API server's port for pods.": "控制平面节点的防火墙可能没有对 Pod 放行 API server 的端口。"
+  "A firewall probably blocks TCP 10250 from the control planes to that node.": "防火墙可能阻断了控制平面到该节点的 TCP 10250。"
+  "Check CoreDNS: kubectl -n kube-system logs -l k8s-app=kube-dns": "请检查 CoreDNS：kubectl -n kube-system logs -l k8s-app=kube-dns"
+  "Check kube-proxy on that node, and that net.bridge.bridge-nf-call-iptables is 1.": "请检查该节点的 kube-proxy，并确认 net.bridge.bridge-nf-call-iptables 为 1。"
+  "Check the network plugin and the container runtime on that node.": "请检查该节点的网络插件和容器运行时。"
+  "The network between these nodes probably does not route the addresses of pods.": "这些节点之间的网络可能没有 Pod 地址的路由。"
+  "The network between these nodes probably has a smaller MTU than their interfaces. Lower the MTU of the interfaces, and reboot the nodes.": "这些节点之间链路的 MTU 可能小于网卡的 MTU。请调低网卡的 MTU，然后重启节点。"
+  "a pod on {node} cannot reach a Service: {error}": "{node} 上的 Pod 无法访问 Service：{error}"
+  "a pod on {node} cannot reach a pod on {peer}: {error}": "{node} 上的 Pod 无法访问 {peer} 上的 Pod：{error}"
+  "a pod on {node} cannot reach the API server: {error}": "{node} 上的 Pod 无法访问 API server：{error}"
+  "a pod on {node} cannot resolve the name of a Service: {error}": "{node} 上的 Pod 无法解析 Service 的域名：{error}"
+  "a pod on {node} does not start: {error}": "{node} 上的 Pod 无法启动：{error}"
+  "a pod on {node} reaches a pod on {peer} only with small packets: {error}": "{node} 上的 Pod 只能用小数据包访问 {peer} 上的 Pod：{error}"
+  "a pod pulled its image, and reached a Service, DNS and the API server": "Pod 已拉取镜像，并能访问 Service、DNS 和 API server"
+  "a pod pulled its image, and reached a pod on {peer}, a Service, DNS and the API server": "Pod 已拉取镜像，并能访问 {peer} 上的 Pod、Service、DNS 和 API server"
+  "the API server cannot reach the kubelet on {node}: {error}": "API server 无法访问 {node} 上的 kubelet：{error}"
+  "{node} cannot pull from the registry: {error}": "{node} 无法从镜像仓库拉取镜像：{error}"
+  "Check that pods reach each other, a Service, DNS and the API server": "检查 Pod 之间以及到 Service、DNS 和 API server 的连通性"
+  "The pod network was not checked on {}: {reason}": "{} 上的 Pod 网络未检查：{reason}"
   # application
   "a second document; a file of answers has one": 有第二个 YAML 文档；保存答案的文件只能有一个
   "{name} is a secret and must not be in this file": "{name} 是保密的，不能写在这个文件里"
@@ -248,6 +313,7 @@ messages:
   "the settings cannot be written": 无法写入配置
   "Afterwards, restore {name} with kk app restore {name} BACKUP. Its newest backup outside the cluster is of {time}.": 之后请用 kk app restore {name} BACKUP 恢复 {name}。它在集群之外的最新备份时间是 {time}。
   "It is not known which volumes are on {node}, because the API does not answer.": API 没有响应，无法确定 {node} 上有哪些卷。
+  "The applications could not be listed, so it is not known whether they have backups.": 无法列出应用，因此无法确定它们是否有备份。
   "These volumes are only on {node}, and their data is lost with it: {}": 以下卷只存在于 {node} 上，数据会随它一起丢失：{}
   "{name} has no backup outside the cluster. If {node} still runs, take one first: kk app backup {name} --to FILE": "{name} 在集群之外没有备份。如果 {node} 仍在运行，请先备份：kk app backup {name} --to FILE"
   "The rest of the cluster file needs a plan of its own, once the API answers": API 恢复响应后，集群配置文件的其余部分需要单独的计划
@@ -1224,7 +1290,6 @@ messages:
   "/etc/kubernetes holds the credentials of a cluster that kk did not make": /etc/kubernetes 中有其他集群的凭据，该集群不是由 kk 创建的
   "/var/lib/etcd holds data of an etcd that kk did not install": /var/lib/etcd 中有 etcd 的数据，但不是由 kk 安装的
   "A node cannot change its kind: remove it with kk delete node, then add it again with kk add nodes.": 节点的角色不能直接改变：请用 kk delete node 移除，再用 kk add nodes 重新添加。
-  "Allow traffic between the hosts and the pod addresses ({}), or turn {name} off.": 请放行主机之间以及 Pod 网段（{}）的流量，或关闭 {name}。
   "Docker is installed there ({}), but not by kk": 已安装 Docker（{}），但不是由 kk 安装的
   "kk brings its own Docker: remove this one from the host, or choose another host.": kk 会安装自己的 Docker：请从主机上卸载现有的 Docker，或选择其他主机。
   "it still runs the Docker that it was adopted with": 它运行的仍是纳管之前的 Docker
@@ -1248,7 +1313,6 @@ messages:
   "it is a node of the cluster at {server}, which kk did not make": 它是集群 {server} 的节点，该集群不是由 kk 创建的
   "{name} is installed there": 已安装 {name}
   "{name} is installed there ({}), but not by kk": 已安装 {name}（{}），但不是由 kk 安装的
-  "{name} is on, and may block connections between the hosts": "{name} 已开启，可能会阻断主机之间的连接"
   "{name} runs there ({}), but kk did not install it": "{name} 正在运行（{}），但不是由 kk 安装的"
   "The cluster works like this. A new one needs a folder of its own.": 该集群可以继续这样运行；新集群需要使用单独的目录。
   "Move it away if you no longer need it, or set {field} to an empty folder.": 如果不再需要，请把它移走；否则请把 {field} 设为空目录。
@@ -1285,8 +1349,6 @@ messages:
   "the disk of {} needs {:.1} ms for a small synchronous write, and etcd needs {:.0} ms at most": "{} 所在的磁盘同步写入少量数据需要 {} ms，而 etcd 要求不超过 {} ms"
   "Add {arch} to `arches` of the manifest, export again, and bring the new bundle to the site.": 请在清单的 `arches` 中加入 {arch}，重新导出，再把新的制品包送到现场。
   "Correct or remove `arch` of the host.": 请更正或删除主机的 `arch`。
-  "SELinux is enforcing, and kk installs no policy for containers": SELinux 处于 enforcing 模式，而 kk 不安装容器的 SELinux 策略
-  "Set SELINUX=permissive in /etc/selinux/config, or install container-selinux on the host.": 请在 /etc/selinux/config 中设置 SELINUX=permissive，或在主机上安装 container-selinux。
   "Use a distribution with systemd, booted by it.": 请使用以 systemd 启动的发行版。
   "a control plane should have {CONTROL_PLANE_CPUS} processors, and the host has {}": 控制平面至少需要 {CONTROL_PLANE_CPUS} 核 CPU，这台主机只有 {} 核
   "If it has none, add one that is there after each boot: `ip route add {range} dev {interface}`.": 如果没有，请添加一条重启后仍然有效的路由：`ip route add {range} dev {interface}`。
@@ -2635,7 +2697,6 @@ messages:
   "set network.calico.ipipMode to Never and network.calico.vxlanMode to Always": 把 network.calico.ipipMode 设为 Never，把 network.calico.vxlanMode 设为 Always
   "set network.calico.vxlanMode to Never if all hosts are on one network": 主机都在同一网络时，把 network.calico.vxlanMode 设为 Never
   "set network.flannel.backendMode to host-gw if all hosts are on one network": 主机都在同一网络时，把 network.flannel.backendMode 设为 host-gw
-  "Install the distribution's full kernel, whose module {module} brings it{instead}.": 请安装发行版的完整内核，其中的模块 {module} 提供该功能{instead}。
   # src/cli/kubekey.rs
   "it is called kk cri migrate. Set spec.kubernetes.containerManager to containerd in the cluster file first": 该命令是 kk cri migrate。请先在集群配置文件中把 spec.kubernetes.containerManager 设为 containerd
   # src/image/docker/forward.rs
@@ -3008,6 +3069,11 @@ composed:
 
 # What is done on hosts, as plans and errors name it: titles of commands and of waits in src/install.
 parts:
+  "Add the cluster's rules to {firewall}": 在 {firewall} 中添加集群的规则
+  "Disable the firewall {name}": "禁用防火墙 {name}"
+  "Remove the cluster's firewall rules": "删除集群的防火墙规则"
+  "Remove the virtual servers of IPVS": "删除 IPVS 虚拟服务器"
+  "Set SELinux to permissive": "把 SELinux 设为宽容模式"
   Remove the backup schedule: 删除定时备份
   "no /{path}": 删除 /{path}
   "lines \"{marker}\" in {path}": "{path} 中的“{marker}”部分"
@@ -3161,6 +3227,7 @@ parts:
 
 # Headings and cells of tables.
 words:
+  "network": Pod 网络
   "deploy": 部署
   "rollback": 回滚
   "restore": 恢复

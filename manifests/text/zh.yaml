@@ -268,6 +268,11 @@ commands:
       检查制品包是否满足集群配置文件
 
       按每个角色和架构核对组件、软件包和镜像：包括 kubeadm、网络插件、负载均衡和 addon 需要的镜像，以及 chart 渲染后引用的镜像。缺少的和多余的都会列出。有缺少时退出码为 4。
+  artifact check-pins:
+    help: |-
+      检查所有默认版本和 addon 是否仍可下载
+
+      逐一查询 kk 默认使用的二进制文件、镜像和 chart（amd64 和 arm64），但不下载。有不可用的内容时退出码为 6。
   artifact convert:
     help: |-
       用 KubeKey 制品的内容制作制品包
@@ -650,6 +655,10 @@ commands:
       sha256: 文件的 SHA-256，64 位十六进制数
       size: 文件大小，单位为字节
       to: 要写入的文件
+  host probe:
+    help: 响应或执行 Pod 网络检查；在探测 Pod 中运行
+    arguments:
+      request: 要检查的内容，JSON 格式；省略时响应其他 Pod 的检查
   host registry-proxy:
     help: 把 Docker 的拉取请求转发给 containerd 会访问的镜像仓库
     arguments:
@@ -941,6 +950,7 @@ commands:
       通过 SSH 查询每台主机，并列出被手工改动的文件。不做任何修改。先列出异常，再按类别各显示一行。发现异常时退出码为 12。
     arguments:
       all: 显示每台主机的每项检查；JSON 输出总是包含全部
+      probe: 同时在每个节点上运行一个 Pod（持续几秒），检查它能否访问其他节点、Service、DNS 和 API server
 
   support-bundle:
     help: |-
@@ -1083,6 +1093,7 @@ phases:
   os: 操作系统
   packages: 系统软件包
   push: 推送镜像
+  probe: Pod 网络检查
   push-images: 推送镜像
   put-back: 恢复节点调度
   read-packages: 读取镜像里的软件包
@@ -1188,6 +1199,7 @@ steps:
   os/configure: 配置操作系统
   os/hosts: 更新 /etc/hosts
   os/packages: 安装系统软件包
+  probe/network: 检查 Pod 之间以及到 Service、DNS 和 API server 的连通性
   push/push-images: 推送镜像
   registry/address: 安装镜像仓库的 keepalived
   registry/address-gone: 删除镜像仓库的 keepalived

@@ -111,8 +111,9 @@ build_victoria_metrics() {
 }
 
 # addon_image REFERENCE COMPONENT BINARY PATH [CONFIG]: an image with one static program, where the published one has it.
+# $built_from: what it was built from, if that is not the tag.
 addon_image() {
-    local reference=$1 component=$2 binary=$3 path=$4 more=${5:-null} version=${1##*:}
+    local reference=$1 component=$2 binary=$3 path=$4 more=${5:-null} version=${built_from:-${1##*:}}
     files_layer "$binary" "$version" "$(built "$component" "$version")/$binary:${path#/}"
     image "$reference" "$(runs "[\"$path\"]" "$more")" "$(built layer-static 1)" "$(built "layer-$binary" "$version")"
 }
@@ -145,7 +146,7 @@ build_monitoring() {
     build_once victoria-metrics "$victoria_metrics_version" build_victoria_metrics
     build_once vmalert "$victoria_metrics_version" build_vmalert
     build_once kube-state-metrics "$kube_state_metrics_version" build_kube_state_metrics
-    build_once local-path "$local_path_version" build_local_path
+    build_once local-path "$local_path_source" build_local_path
 
     files_layer prometheus "$prometheus_version" "$(built prometheus "$prometheus_version")/prometheus:usr/lib/prometheus/prometheus" \
         "$scripts/images/prometheus.sh:usr/bin/prometheus" "$scripts/images/prometheus.html:$pages/web/no-ui/index.html"
@@ -159,7 +160,7 @@ build_monitoring() {
     shared_image "$victoria/vmalert:$victoria_metrics_version" vmalert vmalert /vmalert-prod
     addon_image "registry.k8s.io/kube-state-metrics/kube-state-metrics:$kube_state_metrics_version" \
         kube-state-metrics kube-state-metrics /kube-state-metrics
-    addon_image "docker.io/rancher/local-path-provisioner:$local_path_version" local-path local-path-provisioner /usr/bin/local-path-provisioner
+    built_from=$local_path_source addon_image "docker.io/rancher/local-path-provisioner:$local_path_version" local-path local-path-provisioner /usr/bin/local-path-provisioner
 
     file=github.com/prometheus/node_exporter/releases/download/$node_exporter_version
     file+=/node_exporter-${node_exporter_version#v}.linux-amd64.tar.gz
@@ -171,9 +172,9 @@ build_monitoring() {
 # What `addons: [logging]` adds.
 build_logging() {
     local victoria=docker.io/victoriametrics
-    build_once victoria-logs "$victoria_logs_version" build_victoria_logs
-    addon_image "$victoria/victoria-logs:$victoria_logs_version" victoria-logs victoria-logs /victoria-logs-prod
-    addon_image "$victoria/vlagent:$victoria_logs_version" victoria-logs vlagent /vlagent-prod
+    build_once victoria-logs "$victoria_logs_source" build_victoria_logs
+    built_from=$victoria_logs_source addon_image "$victoria/victoria-logs:$victoria_logs_version" victoria-logs victoria-logs /victoria-logs-prod
+    built_from=$victoria_logs_source addon_image "$victoria/vlagent:$victoria_logs_version" victoria-logs vlagent /vlagent-prod
 }
 
 # What raises a virtual address before the API servers.

@@ -50,8 +50,8 @@ calico_source=v1.11.0-cni-plugin.0.20250813170300-a0db560f0520
 # Its library, which it has in its own tree otherwise.
 calico_api_source=v0.0.0-20240708202104-e3f70b269c2c
 
-# Debian 12 ships these two; the tags say which.
-haproxy_version=2.6.12
+# The tags that users get. The images here have what Debian 12 ships: HAProxy 2.6, and this nginx.
+haproxy_version=3.2.26
 nginx_version=1.22.1
 
 # The tag of the published image; what Debian 12 ships, and what is in the image here, is 2.2.7.
@@ -64,8 +64,8 @@ kube_vip_version=v1.0.0
 miniflux_versions=(2.2.17 2.3.6)
 postgres_version=15
 
-# Debian 13 ships these two, and they run on the lab's hosts.
-docker_version=26.1.5
+# The versions that users get. Debian 13 ships Docker 26.1.5, which is served under this name, and this Compose.
+docker_version=26.1.4
 compose_version=v2.26.1
 cri_dockerd_version=v0.4.3
 
@@ -84,8 +84,11 @@ alertmanager_version=v0.35.0
 node_exporter_version=v1.12.1
 kube_state_metrics_version=v2.20.0
 victoria_metrics_version=v1.151.0
-victoria_logs_version=v1.52.1
-local_path_version=v0.0.30
+victoria_logs_version=v1.53.0
+local_path_version=v0.0.37
+# The modules that those two are built from here.
+victoria_logs_source=v1.52.1
+local_path_source=v0.0.30
 metrics_server_version=v0.8.1
 multus_version=v4.3.0
 node_problem_detector_version=v1.36.0
@@ -136,6 +139,9 @@ etcd_modules_for() {
 }
 
 go_version=1.26.8
+
+# Of the VM hosts; Debian trixie-backports has its source.
+vm_kernel_version=7.2
 
 # The distribution specification's conformance test, as of a commit: its module has no tags.
 conformance_version=v0.0.0-20260831232431-97274622c111

@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
+use crate::digest::Digest;
 use crate::oci::reference;
 use crate::version;
 
@@ -27,6 +28,9 @@ pub struct Catalog {
     components: BTreeMap<String, PublishedComponent>,
     #[serde(default)]
     defaults: Vec<Defaults>,
+    /// Value of `KKZONE` → mirror rules.
+    #[serde(default)]
+    pub zones: BTreeMap<String, Vec<String>>,
     /// What may be chosen for a manifest.
     #[serde(default)]
     pub choices: Choices,
@@ -90,6 +94,8 @@ pub struct Location {
     pub file_name: String,
     /// Where its SHA-256 is published.
     pub checksum_url: Option<String>,
+    /// Its SHA-256, where the catalog has it.
+    pub digest: Option<Digest>,
 }
 
 /// Why the catalog has no answer.

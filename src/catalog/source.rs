@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 
 use super::{CatalogError, Location};
+use crate::digest::Digest;
 use crate::version;
 
 /// A component's published files.
@@ -21,6 +22,9 @@ pub struct PublishedComponent {
     #[serde(default)]
     pub license: Option<String>,
     pub sources: Vec<DownloadSource>,
+    /// Version without its `v` → architecture → the SHA-256 of the published file.
+    #[serde(default)]
+    pub digests: BTreeMap<String, BTreeMap<String, Digest>>,
 }
 
 /// Where versions up to a limit lie.
@@ -56,6 +60,7 @@ impl PublishedComponent {
             arch: arch.to_owned(),
             published: self.arches.keys().map(String::as_str).filter(|one| has(one)).collect::<Vec<_>>().join(", "),
         })?;
+        let digest = self.digests.get(number).and_then(|digests| digests.get(arch)).copied();
         // A plus sign is the only character of a version that an address has to escape.
         let number = number.replace('+', "%2B");
         let fill = |template: &str| {
@@ -70,6 +75,6 @@ impl PublishedComponent {
         let checksum_url =
             source.checksum.as_ref().map(|template| fill(&template.replace("{url}", &url).replace("{dir}", dir)));
         let file_name = file_name.replace("%2B", "+");
-        Ok(Location { version: resolved.to_owned(), file_name, checksum_url, url })
+        Ok(Location { version: resolved.to_owned(), file_name, checksum_url, digest, url })
     }
 }

@@ -7,11 +7,13 @@ use clap::Subcommand;
 
 use super::{Context, OutputFormat};
 use crate::jobs::{JobError, host, registry_proxy};
+use crate::ui;
 
 /// What kk runs on hosts itself: copies of files between them, and the proxy for Docker
 #[derive(Subcommand, Debug)]
 pub enum HostCommand {
     Fetch(HostFetchArgs),
+    Probe(HostProbeArgs),
     RegistryProxy(HostRegistryProxyArgs),
     Serve(HostServeArgs),
 }
@@ -19,6 +21,7 @@ pub enum HostCommand {
 pub fn run(command: HostCommand) -> Result<(), JobError> {
     match command {
         HostCommand::Fetch(args) => fetch(args),
+        HostCommand::Probe(args) => probe(args),
         HostCommand::RegistryProxy(args) => registry_proxy(args),
         HostCommand::Serve(args) => serve(args),
     }
@@ -43,6 +46,17 @@ pub struct HostFetchArgs {
 
 fn fetch(args: HostFetchArgs) -> Result<(), JobError> {
     host::fetch(host::FetchOptions { from: args.from, sha256: args.sha256, size: args.size, to: args.to })
+}
+
+/// Answer the checks of the pod network, or run them; runs in probe pods
+#[derive(clap::Args, Debug)]
+pub struct HostProbeArgs {
+    /// What to check, as JSON; without it, answer the checks of other pods
+    request: Option<String>,
+}
+
+fn probe(args: HostProbeArgs) -> Result<(), JobError> {
+    host::probe(args.request.as_deref())?.map_or(Ok(()), |answer| ui::print_json(&answer))
 }
 
 /// Answer Docker's pulls from the registries that containerd would ask; runs on nodes with Docker

@@ -17,11 +17,18 @@ pub struct Args {
     /// Show every check on every host; JSON output always has all of them
     #[arg(long)]
     pub all: bool,
+    /// Also run a pod on each node for a few seconds, and check that it reaches another node, a Service, DNS and the API server
+    #[arg(long)]
+    pub probe: bool,
 }
 
 pub fn run(args: Args) -> Result<(), JobError> {
     let context = Context::new(args.look.output.output)?;
-    let options = status::StatusOptions { cluster_file: args.look.filename, connect: args.look.hosts.into_options() };
+    let options = status::StatusOptions {
+        cluster_file: args.look.filename,
+        connect: args.look.hosts.into_options(),
+        probe: args.probe,
+    };
     // The result is one JSON object, and nothing else is.
     let events = if context.json() { event::silent() } else { context.events.clone() };
     let found = context.runtime.block_on(status::run(&options, &events))?;

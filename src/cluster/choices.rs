@@ -55,6 +55,24 @@ choices! {
         Hybridnet = "hybridnet",
         None = "none",
     }
+    /// What kk does about a firewall on a host.
+    FirewallMode {
+        /// `configure` on new hosts; `unchanged` on hosts that were installed without rules.
+        #[default]
+        Auto = "auto",
+        /// Add the cluster's rules to firewalld or ufw.
+        Configure = "configure",
+        /// Stop and disable the firewall, as KubeKey does.
+        Disable = "disable",
+        Unchanged = "unchanged",
+    }
+    /// What kk does about the mode of SELinux.
+    SelinuxMode {
+        #[default]
+        Unchanged = "unchanged",
+        /// Set it to permissive, now and after a reboot.
+        Permissive = "permissive",
+    }
     /// How flannel carries packets between nodes.
     FlannelBackend {
         #[default]

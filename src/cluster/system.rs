@@ -3,6 +3,8 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::{FirewallMode, SelinuxMode};
+
 /// Settings of the operating system of every host.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
@@ -25,6 +27,11 @@ pub struct System {
     /// endpoint and the registry, which nodes need, and the lines of `dns.nodeEtcHosts` into `/etc/hosts`.
     #[serde(rename = "skipConfigureOS")]
     pub skip_configure_os: bool,
+    /// `configure` adds the cluster's rules to firewalld or ufw, and `disable` turns the firewall off. `auto` is `configure` on new
+    /// hosts, and `unchanged` on hosts that were installed without rules. (kk)
+    pub firewall: FirewallMode,
+    /// `permissive` turns enforcement off, now and after a reboot. kk labels the files that it installs in either case. (kk)
+    pub selinux: SelinuxMode,
 }
 
 /// A custom script.

@@ -47,6 +47,10 @@ impl DownloadClient {
         Ok(Self { http, mirrors, retry, proxies })
     }
 
+    pub fn mirrors(&self) -> &MirrorRules {
+        &self.mirrors
+    }
+
     /// Whether the file is there, and how long it is. Servers that do not answer such questions leave it open.
     pub async fn probe(&self, url: &str) -> Result<Probe, FetchError> {
         let target = self.target(url)?;

@@ -1,6 +1,6 @@
 //! Mirrors: other places for downloads and images, on the connected side.
 //!
-//! A rule is `HOST=URL` for one host, or `*=URL` for every host without a rule of its own. A mirror for every host
+//! A rule is `HOST=URL` for one host, `HOST/PATH=URL` for a part of it, or `*=URL` for every host without a rule of its own. A mirror for every host
 //! keeps the original host as the first part of its paths, a mirror for one host does not:
 //!
 //! | rule | `https://dl.k8s.io/v1.36.0/kubectl` becomes | image `registry.k8s.io/pause` becomes |
@@ -16,12 +16,13 @@ use reqwest::Url;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MirrorRules {
     rules: Vec<MirrorRule>,
+    zone: Vec<MirrorRule>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct MirrorRule {
-    /// `None` stands for `*`.
-    host: Option<String>,
+    /// A host, with or without a path. Empty for `*`.
+    prefix: String,
     /// Without a slash at its end.
     base: String,
     url: Url,
@@ -55,7 +56,7 @@ impl MirrorRules {
                 text.split(|letter: char| letter == ',' || letter.is_whitespace()).filter(|word| !word.is_empty())
             {
                 let rule: MirrorRule = word.parse()?;
-                if rules.iter().any(|other| other.host == rule.host && other.base != rule.base) {
+                if rules.iter().any(|other| other.prefix == rule.prefix && other.base != rule.base) {
                     return Err(MirrorError {
                         rule: word.into(),
                         reason: "the same host has another mirror already".into(),
@@ -64,7 +65,7 @@ impl MirrorRules {
                 rules.push(rule);
             }
         }
-        Ok(Self { rules })
+        Ok(Self { rules, zone: Vec::new() })
     }
 
     /// Whether there is no rule at all.
@@ -72,36 +73,50 @@ impl MirrorRules {
         self.rules.is_empty()
     }
 
-    fn rule(&self, host: &str) -> Option<&MirrorRule> {
-        let own = self.rules.iter().find(|rule| rule.host.as_deref() == Some(host));
-        own.or_else(|| self.rules.iter().find(|rule| rule.host.is_none()))
+    /// These rules, and those of a zone for what none of them covers.
+    pub fn over(self, zone: Self) -> Self {
+        Self { zone: zone.rules, ..self }
+    }
+
+    /// Whether a rule of the user's own covers this URL.
+    pub fn is_users_choice(&self, url: &str) -> bool {
+        url.split_once("://").is_some_and(|(_, name)| longest(&self.rules, name).is_some())
+    }
+
+    /// The rule for `host/path`, and what follows its prefix there. `None` also where the host is that rule's mirror.
+    fn rule<'a>(&self, name: &'a str) -> Option<(&MirrorRule, &'a str)> {
+        let found = longest(&self.rules, name).or_else(|| longest(&self.zone, name));
+        found.filter(|(rule, _)| rule.prefix.contains('/') || name.split('/').next() != Some(&rule.authority()))
     }
 
     /// Where a file is to be asked for: the mirror's address for this URL, or the URL itself where no rule fits or
     /// where it is on the mirror already.
     pub fn file(&self, url: &str) -> String {
-        let Some(rest) = url.strip_prefix("https://").or_else(|| url.strip_prefix("http://")) else {
-            return url.to_string();
-        };
-        let (host, path) = rest.split_once('/').unwrap_or((rest, ""));
-        match self.rule(host) {
-            Some(rule) if host == rule.authority() => url.to_string(),
-            Some(MirrorRule { host: None, base, .. }) => format!("{base}/{host}/{path}"),
-            Some(MirrorRule { host: Some(_), base, .. }) => format!("{base}/{path}"),
+        let name = url.strip_prefix("https://").or_else(|| url.strip_prefix("http://"));
+        match name.and_then(|name| self.rule(name)) {
+            Some((rule, "")) => rule.base.clone(),
+            Some((rule, rest)) => format!("{}/{rest}", rule.base),
             None => url.to_string(),
         }
     }
 
     /// Where an image is to be asked for, or `None` where no rule fits or where the host is the mirror itself.
     pub fn image(&self, host: &str, repository: &str) -> Option<ImageMirror> {
-        let rule = self.rule(host).filter(|rule| rule.authority() != host)?;
-        let prefix = rule.url.path().trim_matches('/');
-        let parts = [prefix, if rule.host.is_none() { host } else { "" }, repository];
-        let repository = parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("/");
+        let name = format!("{host}/{repository}");
+        let (rule, rest) = self.rule(&name)?;
         // A port in the original host would end the repository's name.
-        let repository = repository.replace(':', "-");
+        let repository = format!("{}/{rest}", rule.url.path().trim_matches('/')).trim_matches('/').replace(':', "-");
         Some(ImageMirror { host: rule.authority(), plain_http: rule.url.scheme() == "http", repository })
     }
+}
+
+/// The rule with the longest prefix of whole path segments.
+fn longest<'r, 'a>(rules: &'r [MirrorRule], name: &'a str) -> Option<(&'r MirrorRule, &'a str)> {
+    let rest = |rule: &MirrorRule| match name.strip_prefix(&rule.prefix)? {
+        rest if rest.is_empty() || rule.prefix.is_empty() => Some(rest),
+        rest => rest.strip_prefix('/'),
+    };
+    rules.iter().filter_map(|rule| Some((rule, rest(rule)?))).max_by_key(|(rule, _)| rule.prefix.len())
 }
 
 impl MirrorRule {
@@ -122,7 +137,7 @@ impl FromStr for MirrorRule {
         let shown = text.split_once('=').map_or(text, |(host, _)| host).to_string();
         let refuse = |reason: &str| MirrorError { rule: shown.clone(), reason: reason.into() };
         let (host, base) = text.split_once('=').ok_or_else(|| refuse("it has no \"=\""))?;
-        if host.is_empty() || host.contains('/') {
+        if host.split('/').any(str::is_empty) {
             return Err(refuse("before the \"=\" write a host name, with its port if it is not 443, or *"));
         }
         let url = Url::parse(base).map_err(|_| refuse("after the \"=\" write a URL"))?;
@@ -134,8 +149,8 @@ impl FromStr for MirrorRule {
                 "the URL is only a host and a path; credentials belong into the manifest or ~/.docker/config.json",
             ));
         }
-        let host = if host == "*" { None } else { Some(host.to_string()) };
-        Ok(Self { host, base: url.as_str().trim_end_matches('/').to_string(), url })
+        let prefix = if host == "*" { String::new() } else { host.to_string() };
+        Ok(Self { prefix, base: url.as_str().trim_end_matches('/').to_string(), url })
     }
 }
 
@@ -179,8 +194,27 @@ mod tests {
     }
 
     #[test]
+    fn the_longest_path_wins_and_a_zone_comes_last() {
+        let zone = rules(&["quay.io/calico=https://zone.example/quay.io/calico", "dl.k8s.io=https://zone.example/dl"]);
+        let all = rules(&[
+            "registry.k8s.io=https://m.example/k8s",
+            "registry.k8s.io/coredns/coredns=https://m.example/k8s/coredns",
+        ])
+        .over(zone);
+        let at =
+            |host, repository| all.image(host, repository).map(|found| format!("{}/{}", found.host, found.repository));
+        assert_eq!(at("registry.k8s.io", "coredns/coredns").unwrap(), "m.example/k8s/coredns");
+        assert_eq!(at("registry.k8s.io", "coredns/coredns-x").unwrap(), "m.example/k8s/coredns/coredns-x");
+        assert_eq!(at("quay.io", "calico/node").unwrap(), "zone.example/quay.io/calico/node");
+        assert_eq!(at("quay.io", "vendor/product"), None, "a public mirror never learns a private name");
+        assert_eq!(all.file("https://dl.k8s.io/x"), "https://zone.example/dl/x");
+        assert!(!all.is_users_choice("https://dl.k8s.io/x") && all.is_users_choice("https://registry.k8s.io/x"));
+    }
+
+    #[test]
     fn a_bad_rule_is_named_without_its_secrets() {
-        for text in ["nonsense", "=https://x", "a/b=https://x", "a=ftp://x", "a=x", "a=https://x?y", "a=https://u:pw@x"]
+        for text in
+            ["nonsense", "=https://x", "https://a=https://x", "a=ftp://x", "a=x", "a=https://x?y", "a=https://u:pw@x"]
         {
             let message = MirrorRules::parse([text]).unwrap_err().to_string();
             assert!(message.contains("is not a mirror rule"), "{message}");

@@ -1,11 +1,11 @@
 # The frame around every script: frame.rs fills in the script and a random word. What runs in the background watches standard
-# input, which ends with the connection.
+# input, which ends with the connection. In bash, TMOUT would end that read too.
 # shellcheck disable=SC2034
 {
 PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:$PATH
 LC_ALL=C
 export PATH LC_ALL
-unset kk_proxies
+unset TMOUT kk_proxies
 umask 022
 cd /
 kk_main() {

@@ -22,5 +22,5 @@ pub use quote::{
     QuotedWord, haproxy_escaped, haproxy_word, is_simple, printable, quote, quote_all, string_literal, unit_escaped,
     unit_word, yaml_scalar,
 };
-pub use step::Step;
+pub use step::{Step, Watch};
 pub use stream::Shared;

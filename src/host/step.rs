@@ -14,12 +14,26 @@ pub struct Step {
     pub parts: Vec<Part>,
     /// The host that it is done for, where it runs on another one: a node that a control plane empties.
     pub about: Option<String>,
+    /// Components whose crash loop ends the step early.
+    pub watch: Option<Watch>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Watch {
+    /// The host's container runtime, kubelet and control plane.
+    Node,
+    /// These, and kube-proxy, the network plugin and CoreDNS on all nodes.
+    Cluster,
 }
 
 impl Step {
     /// A step of these parts.
     pub fn new(id: impl Into<String>, title: impl Into<String>, parts: Vec<Part>) -> Self {
-        Self { id: id.into(), title: title.into(), parts, about: None }
+        Self { id: id.into(), title: title.into(), parts, about: None, watch: None }
+    }
+
+    pub fn watching(self, watch: Watch) -> Self {
+        Self { watch: Some(watch), ..self }
     }
 
     /// Done for this host, whichever one it runs on.

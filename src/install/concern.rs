@@ -155,6 +155,21 @@ pub struct KernelFeature {
     pub instead: Option<&'static str>,
 }
 
+impl KernelFeature {
+    pub const OVERLAY: Self = Self {
+        name: "overlay",
+        module: "overlay",
+        because: "containerd keeps images in overlay file systems",
+        instead: None,
+    };
+    pub const BRIDGES: Self = Self {
+        name: "bridge-netfilter",
+        module: "br_netfilter",
+        because: "without it, pods on bridges cannot reach Services",
+        instead: None,
+    };
+}
+
 /// A folder that is filled while a cluster starts.
 #[derive(Clone, Debug)]
 pub struct FilledFolder {

@@ -1,7 +1,8 @@
 # The Corefile of CoreDNS. Standard input of kk_input is how it is to be. What else is in its ConfigMap stays: pods of a CoreDNS that others have
 # installed may need it to start.
 kk_is_configured() {
-  [ "$(kk_input)" = "$(kk_kubectl --namespace kube-system get configmap coredns --output 'jsonpath={.data.Corefile}')" ]
+  kk_found=$(kk_kubectl --namespace kube-system get configmap coredns --ignore-not-found --output 'jsonpath={.data.Corefile}') || return 75
+  [ "$(kk_input)" = "$kk_found" ]
 }
 kk_configure() {
   kk_input >/run/kk/Corefile

@@ -9,7 +9,7 @@ use std::net::Ipv4Addr;
 
 use serde_json::json;
 
-use super::concern::{Concern, ConcernHosts, FilledBy, FilledFolder, Leftovers, NOTHING};
+use super::concern::{Concern, ConcernHosts, FilledBy, FilledFolder, KernelFeature, Leftovers, NOTHING};
 use super::fields::{MOUNT, MadeWith, fixed, followed};
 use super::folders::{self, ProgramFolder};
 use super::templates::embedded;
@@ -57,6 +57,7 @@ pub const DOCKER: Concern = Concern {
     ],
     components: &["docker", "docker-compose"],
     commands: &[("iptables", "iptables", "iptables"), ("ps", "procps", "procps-ng")],
+    kernel: |_| vec![KernelFeature::OVERLAY, KernelFeature::BRIDGES],
     room: |cluster| vec![FilledFolder { folder: data_folder(cluster).into(), with: FilledBy::Bytes(IMAGES) }],
     data: Some(&DATA),
     install: |inputs, host| install(inputs, host).map(Some),

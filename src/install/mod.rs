@@ -49,6 +49,7 @@ pub mod templates;
 pub mod unsupported;
 pub mod upgrade_facts;
 mod vrrp;
+pub mod watch;
 
 use std::collections::BTreeMap;
 
@@ -109,6 +110,9 @@ pub struct HostFindings {
     pub cgroup: u8,
     /// Major and minor version of its kernel.
     pub kernel: Option<(u32, u32)>,
+    /// The numeric kernel parameters in its own files.
+    pub sysctls: BTreeMap<String, i64>,
+    pub firewall: os::firewall::HostFirewall,
 }
 
 /// The servers in the file that the kubelet gives pods. kubeadm names the one of systemd-resolved where that runs.
@@ -166,6 +170,8 @@ impl HostFindings {
             service_route: facts.kk_units.contains(service_route::UNIT),
             cgroup: facts.cgroup,
             kernel: facts.kernel_version(),
+            sysctls: os::kernel::configured(&facts.sysctls),
+            firewall: os::firewall::HostFirewall::of(cluster, facts),
         }
     }
 }

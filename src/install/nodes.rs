@@ -6,11 +6,11 @@ use super::kubernetes::{KUBECTL, everywhere};
 use super::{Inputs, InstallError, concerns};
 use crate::cluster::Cluster;
 use crate::host::part::Part;
-use crate::host::{Step, quote, quote_all};
+use crate::host::{Step, Watch, quote, quote_all};
 
 /// Every node is ready, and DNS and the network plugin run.
 pub fn ready(inputs: &Inputs) -> Result<Step, InstallError> {
-    Ok(all_ready(inputs.cluster))
+    Ok(all_ready(inputs.cluster).watching(Watch::Cluster))
 }
 
 /// Waits until all nodes are ready, and all that the cluster file chooses; needs no bundle.
@@ -43,9 +43,13 @@ pub fn nodes_ready(cluster: &Cluster) -> Part {
         if cluster.spec.network.plugin.is_addon() { " | sed 's/ False .*NetworkPluginNotReady.*/ True/'" } else { "" };
     // With one name kubectl prints the object and not a list.
     let names = if count == 1 { String::new() } else { quote_all(&names) };
-    Part::wait(
+    let states = format!("{KUBECTL} get nodes {names} -o 'jsonpath={rows}'{lacking}");
+    Part::wait_after(
+        // A network plugin cannot start before kube-proxy.
+        everywhere::pods_script("-n kube-system -l k8s-app=kube-proxy", "kk_without_pause"),
         format!("Wait until {count} nodes are ready"),
-        everywhere::here(count, &format!("{KUBECTL} get nodes {names} -o 'jsonpath={rows}'{lacking}"), "True"),
+        everywhere::here(count, &states, "True"),
+        format!("{states} | awk '$2 != \"True\"' | head -n 5"),
         Duration::from_secs(300),
     )
 }

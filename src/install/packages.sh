@@ -45,7 +45,7 @@ kk_install_packages() {
     # shellcheck disable=SC2086
     kk_apt install --no-install-recommends $kk_packages
   else
-    printf '[kk]\nname=kk\nbaseurl=file://%s\nenabled=1\ngpgcheck=0\n' "$kk_repository" >"$kk_repository/kk.repo"
+    printf '[kk]\nname=kk\nbaseurl=file://%s\nenabled=1\ngpgcheck=0\nrepo_gpgcheck=0\n' "$kk_repository" >"$kk_repository/kk.repo"
     if command -v dnf >/dev/null; then kk_tool=dnf; else kk_tool=yum; fi
     # shellcheck disable=SC2086
     $kk_tool -y --setopt=reposdir="$kk_repository" --setopt=cachedir="$kk_repository/kk.cache" install $kk_packages

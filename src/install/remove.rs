@@ -17,6 +17,7 @@ pub fn kubernetes(cluster: &Cluster) -> Step {
     parts.extend(super::kubernetes::no_timer());
     parts.extend([
         Part::stopped("kubelet.service"),
+        virtual_servers(),
         tables(),
         // A plugin such as Calico asks the API before it gives up a pod's network, and the API may have gone: then the pod's sandbox
         // stays, and ends with the containers below.
@@ -129,6 +130,7 @@ pub fn system(cluster: &Cluster, host: &Host, all: bool) -> Step {
     parts.extend(service_route::gone(cluster));
     parts.extend(super::application::schedule::remove(None));
     parts.extend(absent(&leaves(ConcernHosts::Every, |concern| concern.leaves.paths)));
+    parts.extend((!keeps_registry).then(os::firewall::remove));
     parts.push(name_before());
     parts.extend([os::forgotten(), units_forgotten()]);
     // What kk remembers of the registry stays as long as the registry does.
@@ -175,6 +177,12 @@ fn name_before() -> Part {
 fn tables_of_nodes() -> String {
     let tables = leaves(ConcernHosts::Nodes, |concern| concern.leaves.tables);
     tables.iter().map(|table| format!("table {table}")).collect::<Vec<_>>().join("\n")
+}
+
+/// The virtual servers of IPVS. Hosts rarely have ipvsadm, so kube-proxy removes them, while its container runs.
+fn virtual_servers() -> Part {
+    let script = |call: &str| format!("{}{call}", include_str!("remove_tables.sh"));
+    Part::command("Remove the virtual servers of IPVS", script("kk_servers_are_gone"), script("kk_remove_servers"))
 }
 
 /// Tables of nftables, while the pods run that can remove them.

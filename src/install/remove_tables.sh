@@ -1,5 +1,5 @@
-# Tables of nftables on a host that has no nft: the pods that made them have one. Set before: kk_tables, a line for each table, as
-# `nft list tables` prints it.
+# Tables of nftables and virtual servers of IPVS, removed with the tools in the pods that created them. Set before: kk_tables, a line for
+# each table, as `nft list tables` prints it.
 # shellcheck disable=SC2154
 
 # The containers of kube-proxy and of network plugins that run here.
@@ -26,4 +26,14 @@ kk_remove_tables() {
       crictl exec "$kk_maker" nft delete table "$kk_family" "$kk_table"
     done
   done
+}
+
+kk_proxy() { [ ! -e /sys/class/net/kube-ipvs0 ] || crictl ps --quiet --name '^kube-proxy$' 2>/dev/null | head -n 1; }
+kk_servers_are_gone() { [ -z "$(kk_proxy)" ]; }
+kk_remove_servers() {
+  kk_maker=$(kk_proxy)
+  kill -STOP "$(kk_pid "$kk_maker")"
+  # It also fails over rules of modes that were never in use.
+  crictl exec "$kk_maker" kube-proxy --cleanup || :
+  ip link delete kube-ipvs0 2>/dev/null || :
 }

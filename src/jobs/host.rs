@@ -9,6 +9,7 @@ use super::{JobError, Kind};
 use crate::digest::Digest;
 use crate::disk::{self, FileAccess};
 use crate::peer::{self, Fetch, PeerToken, Serve};
+use crate::probe;
 
 /// A server whose run is silent for so long is given up: the run's connection ends it sooner in every case but one, where
 /// the operator's machine is gone and the host has not heard of it.
@@ -52,4 +53,15 @@ pub fn fetch(options: FetchOptions) -> Result<(), JobError> {
 fn token() -> Result<PeerToken, JobError> {
     PeerToken::read(io::stdin().lock())
         .map_err(|source| JobError::new(Kind::Usage, "no token is given").because(source))
+}
+
+/// Runs the checks of a request. Without one, answers those of other pods until it is killed.
+pub fn probe(request: Option<&str>) -> Result<Option<probe::Answer>, JobError> {
+    let Some(request) = request else {
+        return probe::agent::serve()
+            .map(|()| None)
+            .map_err(|error| JobError::internal("the probe cannot listen", error));
+    };
+    let request = serde_json::from_str(request).map_err(|error| JobError::internal("invalid probe request", error))?;
+    Ok(Some(probe::agent::check(&request)))
 }

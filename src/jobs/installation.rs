@@ -392,7 +392,10 @@ fn keep_used(plan: &Plan, inventory: &Inventory, lacking: &mut Vec<ExpectedConte
             }
             Task::Operator(OperatorWork::PushImages(_)) => used.extend(delta_content::blobs(inventory, lacking)),
             Task::Operator(
-                OperatorWork::KeepFile { .. } | OperatorWork::ManageRegistry(_) | OperatorWork::Application(_),
+                OperatorWork::KeepFile { .. }
+                | OperatorWork::ManageRegistry(_)
+                | OperatorWork::Application(_)
+                | OperatorWork::Probe(_),
             ) => {}
         }
     }

@@ -17,14 +17,18 @@ use crate::event::{Events, phase};
 use crate::host::{MachineError, Script, shown};
 use crate::install::release::{HelmHome, Tools};
 use crate::install::status::{Symptom, parse, script};
-use crate::install::{monitoring, registry};
+use crate::install::{monitoring, network, registry};
+use crate::kube;
 use crate::plan::expiry::{self, Expiry};
 use crate::plan::status::{self, ClusterStatus, ConcernStatus, StatusLine};
+use crate::probe::Outcomes;
 
 /// What the command was asked to do.
 pub struct StatusOptions {
     pub cluster_file: PathBuf,
     pub connect: ConnectOptions,
+    /// Also probe the pod network.
+    pub probe: bool,
 }
 
 /// How long a host may take to look around.
@@ -45,9 +49,19 @@ pub async fn run(options: &StatusOptions, events: &Events) -> Result<ClusterStat
     let site = Site::of_cluster(&cluster)?;
     let looking = async {
         let (sessions, unreachable) = site.reach_all(&cluster, &options.connect, events).await?;
-        Ok(look_at(&cluster, &site, &sessions, &unreachable, &options.connect).await)
+        let mut found = look_at(&cluster, &site, &sessions, &unreachable, &options.connect).await;
+        if options.probe {
+            found.add_probe(&probe(&cluster, &site, &sessions).await?);
+        }
+        Ok(found)
     };
     checking(events, looking).await
+}
+
+/// Runs probe pods from the image of the installed bundle.
+pub async fn probe(cluster: &Cluster, site: &Site, sessions: &Hosts) -> Result<Outcomes, JobError> {
+    let probe = network::probe(cluster, site.installed()?.as_ref(), |host| host.arch.clone());
+    Ok(kube::probe::run(&probe, sessions, |_| false).await)
 }
 
 /// Says that the cluster is checked, which may take half a minute.
@@ -87,7 +101,8 @@ pub async fn look_closely(
         hosts.iter_mut().for_each(status::HostStatus::without_later_services);
     }
     let nodes: Vec<&str> = cluster.nodes().into_iter().map(|host| host.name.as_str()).collect();
-    let mut drift = drift::look(cluster, site, sessions, connect.concurrency).await;
+    let mut unknown = Vec::new();
+    let mut drift = drift::look(cluster, site, sessions, connect.concurrency, &mut unknown).await;
     let mut ports = registry_ports(cluster, sessions).await;
     if by_another {
         drift = status::of_another_release(drift);
@@ -97,7 +112,8 @@ pub async fn look_closely(
     let pages = ConcernStatus { name: "monitoring", lines: pages_lines(cluster, sessions).await };
     let api = Api { cluster, hosts: sessions, tools: &Tools::on_control_plane(HelmHome::Applications) };
     let applications = ConcernStatus { name: "applications", lines: list::status(api).await };
-    (status::status(&cluster.name, &hosts, &nodes, vec![registry, pages, applications], drift, &expiry), expiry)
+    let found = status::status(&cluster.name, &hosts, &nodes, vec![registry, pages, applications], drift, &expiry);
+    (ClusterStatus { unknown, ..found }, expiry)
 }
 
 async fn look_around(cluster: &Cluster, host: &Host, sessions: &Hosts, why: Option<String>) -> status::HostStatus {

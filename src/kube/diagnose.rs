@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use super::objects::{Object, items};
-use super::{Application, Snapshot};
+use super::{Application, Kubectl, Snapshot};
 use crate::host::Script;
 use crate::ledger::{Failure, Ledger, Role};
 use crate::printable;
@@ -28,28 +28,28 @@ fn state(pod: &Object) -> String {
     printable::value(&own.or_else(|| statuses.filter_map(of_container).next()).unwrap_or_else(phase))
 }
 
-impl Application {
-    /// The last warning about each object, by `kind/name`.
-    pub(super) async fn warnings(&self) -> Result<BTreeMap<String, String>, Failure> {
-        let mut events: Vec<Value> = self.kubectl.list(&["events", "--field-selector", "type=Warning"]).await?;
-        let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
-        events.sort_by_key(|event| text(&event["lastTimestamp"]).max(text(&event["eventTime"])));
-        let warning = |event: &Value| {
-            let (kind, name) =
-                (text(&event["involvedObject"]["kind"]).to_lowercase(), text(&event["involvedObject"]["name"]));
-            // A Deployment's pods are created, or refused, for its ReplicaSet.
-            let object = match name.rsplit_once('-').filter(|_| kind == "replicaset") {
-                Some((deployment, _)) => format!("deployment/{deployment}"),
-                None => format!("{kind}/{name}"),
-            };
-            (object, format!("{}: {}", text(&event["reason"]), text(&event["message"])))
+/// The last warning about each object, by `kind/name`.
+pub(super) async fn warnings(kubectl: &Kubectl) -> Result<BTreeMap<String, String>, Failure> {
+    let mut events: Vec<Value> = kubectl.list(&["events", "--field-selector", "type=Warning"]).await?;
+    let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
+    events.sort_by_key(|event| text(&event["lastTimestamp"]).max(text(&event["eventTime"])));
+    let warning = |event: &Value| {
+        let (kind, name) =
+            (text(&event["involvedObject"]["kind"]).to_lowercase(), text(&event["involvedObject"]["name"]));
+        // A Deployment's pods are created, or refused, for its ReplicaSet.
+        let object = match name.rsplit_once('-').filter(|_| kind == "replicaset") {
+            Some((deployment, _)) => format!("deployment/{deployment}"),
+            None => format!("{kind}/{name}"),
         };
-        Ok(events.iter().map(warning).collect())
-    }
+        (object, format!("{}: {}", text(&event["reason"]), text(&event["message"])))
+    };
+    Ok(events.iter().map(warning).collect())
+}
 
+impl Application {
     /// Lines about the pods of these workloads that are not ready; with `all`, about the ready ones too.
     pub(super) async fn diagnose(&self, snapshot: &Snapshot, workloads: &[&Object], all: bool) -> Vec<String> {
-        let (warnings, mut lines, mut shown) = (self.warnings().await.unwrap_or_default(), Vec::new(), 0);
+        let (warnings, mut lines, mut shown) = (warnings(&self.kubectl).await.unwrap_or_default(), Vec::new(), 0);
         let event = |object: &str| {
             let line = self.clean(warnings.get(object)?).into_iter().next()?;
             Some(format!("event of {}: {line}", printable::value(object)))

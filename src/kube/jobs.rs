@@ -58,7 +58,7 @@ impl Application {
                 return Ok(());
             } else if has_failed(found) {
                 format!("the Job {} has failed", job.name)
-            } else if !has_pod && self.warnings().await?.contains_key(&found.reference()) {
+            } else if !has_pod && super::diagnose::warnings(&self.kubectl).await?.contains_key(&found.reference()) {
                 format!("the cluster refuses the pod of the Job {}", job.name)
             } else if !waited {
                 format!("the Job {} has not finished within {} s", job.name, limit.as_secs())

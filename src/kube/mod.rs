@@ -11,6 +11,7 @@ mod jobs;
 mod kubectl;
 mod legacy;
 mod objects;
+pub mod probe;
 mod secrets;
 mod storage;
 pub mod volumes;

@@ -46,6 +46,9 @@ pub struct ManifestSpec {
     /// Addons by name, with their charts and images. kk addon catalogue lists them. (kk)
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub addons: Vec<String>,
+    /// Other tags for images of the addons whose chart is part of kk, such as `docker.io/victoriametrics/vlagent:v1.54.0`. (kk)
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub addon_images: Vec<String>,
     /// Number of the delivery. Increase it each time: a site refuses a lower number than it has. (kk)
     #[serde(skip_serializing_if = "Option::is_none")]
     pub release: Option<u64>,
@@ -65,6 +68,7 @@ impl Default for ManifestSpec {
             registry: SourceRegistries::default(),
             charts: Vec::new(),
             addons: Vec::new(),
+            addon_images: Vec::new(),
             release: None,
             files: Vec::new(),
         }

@@ -126,6 +126,15 @@ fn addons(spec: &ManifestSpec, problems: &mut Problems) {
             problems.add(YamlPath::of("spec.addons").index(index), error.to_string());
         }
     }
+    let Ok(addons) = preset::with_needs(spec.addons.iter().map(String::as_str)) else { return };
+    for (index, image) in spec.addon_images.iter().enumerate() {
+        let replaces = |(name, _): &(String, _)| !preset::replaced_images(name, std::slice::from_ref(image)).is_empty();
+        if image.parse::<crate::oci::Reference>().is_err() || !addons.iter().any(replaces) {
+            let message = format!("{image:?} replaces no image of an addon whose chart is part of kk");
+            let hint = "write the full name with a tag; for a published chart, list it in spec.charts and its images in spec.images";
+            problems.push(Problem::new(YamlPath::of("spec.addonImages").index(index), message).hint(hint));
+        }
+    }
 }
 
 fn charts(spec: &ManifestSpec, problems: &mut Problems) {

@@ -104,6 +104,9 @@ fn parts(step: &Step, findings: &[PartFinding]) -> Vec<PartChange> {
     let both = step.parts.iter().zip(findings);
     let differing = both.filter_map(|(part, finding)| match finding {
         PartFinding::Holds => None,
+        PartFinding::Unknown => {
+            Some(PartChange { what: part.describe(), difference: vec!["unknown: its check got no answer".into()] })
+        }
         PartFinding::Differs(change) => {
             let difference = change.as_ref().map(describe).unwrap_or_default();
             Some(PartChange { what: part.describe(), difference })
@@ -124,6 +127,7 @@ fn operators(work: &OperatorWork, found: Option<&OperatorFinding>) -> Option<Ste
             let title = format!("{} ({})", work.task.names().1, work.registry.host);
             StepChange { id: None, title, parts: parts.collect() }
         }
+        OperatorWork::Probe(_) => return None,
         OperatorWork::Application(action) if !action.changes => return None,
         OperatorWork::Application(action) => {
             StepChange { id: Some(action.id.clone()), title: action.title.clone(), parts: Vec::new() }

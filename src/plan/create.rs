@@ -55,7 +55,8 @@ pub fn create(inputs: &Inputs, push_images: bool) -> Result<Plan, InstallError> 
     let [control_planes, records] = settings(&mut stages, inputs, init)?;
     let network =
         stages.stage("network", "Apply the network plugin").after(&[init]).on(&first.name, network::apply(inputs)?);
-    stages.stage("dns", "Configure CoreDNS for the site").after(&[init]).on(&first.name, dns::configured(inputs)?);
+    let dns =
+        stages.stage("dns", "Configure CoreDNS for the site").after(&[init]).on(&first.name, dns::configured(inputs)?);
     let (mut forgotten, mut token) = (StageId::default(), StageId::default());
     if others().any(|host| !inputs.is_node(host)) {
         forgotten = stages
@@ -85,11 +86,22 @@ pub fn create(inputs: &Inputs, push_images: bool) -> Result<Plan, InstallError> 
         .after(&[etcd.started, etcd.followed])
         .try_each(cluster.etcd_hosts(), |_| etcd::schedule(inputs).map(Some))?;
     stages.stage("labels", "Label nodes").after(&[joined]).on(&first.name, kubernetes::running_settings::mark(inputs));
-    stages
+    let ready = stages
         .stage("ready", "Wait for the cluster")
         .after(&[endpoint, network])
         .on(&first.name, Some(nodes::ready(inputs)?));
+    // A network plugin that is an addon comes later, and the probe after it.
+    if !cluster.spec.network.plugin.is_addon() {
+        probe(&mut stages, inputs, &[ready, dns]);
+    }
     Ok(stages.plan(cluster))
+}
+
+/// The proof that the cluster works for pods.
+pub(super) fn probe(stages: &mut Stages, inputs: &Inputs, after: &[StageId]) {
+    let arch = |host: &Host| inputs.hosts.get(&host.name).map(|found| found.arch.clone());
+    let probe = network::probe(inputs.cluster, Some(inputs.inventory), arch);
+    stages.stage("probe", "Check the pod network").after(after).operator([OperatorWork::Probe(probe)]);
 }
 
 /// The end of a plan for a cluster that runs and whose API does not answer: what follows depends on what it says.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::status::StatusLine;
+use super::status::{StatusLine, UnknownCheck};
 use super::survey::{PartFinding, StepPlace, Survey};
 use super::{Order, Plan, Stage, Task};
 use crate::host::{Part, Step};
@@ -43,14 +43,22 @@ fn once(parts: Vec<&Part>) -> Vec<Part> {
     parts.into_iter().enumerate().filter_map(keep).collect()
 }
 
-/// How a host's part of [`managed`] came out: a line for each difference, or one that there is none.
-pub fn lines(host: &str, plan: &Plan, survey: &Survey) -> Vec<StatusLine> {
+/// How a host's part of [`managed`] came out: a line for each difference, or one that there is none; and the parts whose
+/// check got no answer.
+pub fn lines(host: &str, plan: &Plan, survey: &Survey) -> (Vec<StatusLine>, Vec<UnknownCheck>) {
     let steps = plan.stages.iter().flat_map(|stage| &stage.tasks).filter_map(|task| match task {
         Task::Host { host: whose, steps } if whose == host => steps.first(),
         _ => None,
     });
     let findings = survey.steps.get(&StepPlace { stage: 0, task: 0, step: 0 }).map(Vec::as_slice).unwrap_or_default();
-    let compared: Vec<(&Part, &PartFinding)> = steps.flat_map(|step| step.parts.iter().zip(findings)).collect();
+    let (unknown, compared): (Vec<_>, Vec<_>) = steps
+        .flat_map(|step| step.parts.iter().zip(findings))
+        .partition(|(_, finding)| **finding == PartFinding::Unknown);
+    let unknown = unknown.into_iter().map(|(part, _)| UnknownCheck {
+        concern: "drift",
+        hosts: vec![host.to_owned()],
+        reason: format!("the check of \"{}\" got no answer", part.describe()),
+    });
     let line =
         |subject: String, well: bool, detail: String| StatusLine { host: host.to_owned(), subject, well, detail };
     let differing: Vec<StatusLine> = compared
@@ -60,9 +68,9 @@ pub fn lines(host: &str, plan: &Plan, survey: &Survey) -> Vec<StatusLine> {
         .collect();
     if differing.is_empty() {
         let detail = format!("{} files, folders, links and units are unchanged", compared.len());
-        return vec![line(String::new(), true, detail)];
+        return (vec![line(String::new(), true, detail)], unknown.collect());
     }
-    differing
+    (differing, unknown.collect())
 }
 
 fn difference(part: &Part, finding: &PartFinding) -> String {
@@ -136,22 +144,26 @@ mod tests {
         let shown = |findings: [PartFinding; 3]| {
             let place = StepPlace { stage: 0, task: 0, step: 0 };
             let survey = Survey { steps: BTreeMap::from([(place, findings.to_vec())]), ..Survey::default() };
-            let lines = lines("node1", &managed["node1"], &survey);
-            lines.iter().map(|line| format!("{} {}: {}\n", line.well, line.subject, line.detail)).collect::<String>()
+            let (lines, unknown) = lines("node1", &managed["node1"], &survey);
+            let lines = lines.iter().map(|line| format!("{} {}: {}\n", line.well, line.subject, line.detail));
+            lines.chain(unknown.iter().map(|one| format!("unknown: {}\n", one.reason))).collect::<String>()
         };
         let all = [
             shown([PartFinding::Holds, PartFinding::Holds, PartFinding::Holds]),
             shown([change(Some("one\n2\n3\n")), PartFinding::Differs(None), PartFinding::Differs(None)]),
+            shown([PartFinding::Holds, PartFinding::Holds, PartFinding::Unknown]),
             shown([change(None), PartFinding::Holds, PartFinding::Holds]),
             shown([change(Some("one\ntwo\n")), PartFinding::Holds, PartFinding::Holds]),
         ];
-        insta::assert_snapshot!(all.concat(), @"
+        insta::assert_snapshot!(all.concat(), @r#"
         true : 3 files, folders, links and units are unchanged
         false file /etc/kk/a: other content; lines added: 2, missing: 1
         false folder /etc/kk: is missing, or has another mode or owner
         false unit kubelet.service: does not run, or has not read its configuration
+        true : 2 files, folders, links and units are unchanged
+        unknown: the check of "unit kubelet.service" got no answer
         false file /etc/kk/a: is missing
         false file /etc/kk/a: has another mode or owner
-        ");
+        "#);
     }
 }

@@ -53,6 +53,7 @@ pub fn migrate(inputs: &Inputs, which: NodesToMigrate, drain: Duration, force: b
             .on(lead, [drain::uncordon_when_ready(name, goal), migrate::recorded(name)]);
     }
     stages.stage("ready", "Wait for the cluster").on(lead, [nodes::ready(inputs)?]);
+    super::create::probe(&mut stages, inputs, &[]);
     Ok(stages.plan(cluster))
 }
 

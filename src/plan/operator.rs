@@ -8,6 +8,7 @@ use crate::image::harbor;
 use crate::image::registry::RegistryAccess;
 use crate::image::remove::UnneededImages;
 use crate::install::registry::PlacedImage;
+use crate::probe::ClusterProbe;
 
 /// What the operator's machine does itself.
 #[derive(Clone, Debug)]
@@ -20,6 +21,8 @@ pub enum OperatorWork {
     KeepFile { path: PathBuf, content: SecretString },
     /// One action of a change of an application.
     Application(ApplicationAction),
+    /// Proves that the cluster works for pods. It leaves nothing behind.
+    Probe(ClusterProbe),
 }
 
 /// An action of a [`crate::ledger::Plan`], as it is shown and approved.

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::scripts::{append, run};
+use super::stages::Stages;
 use super::{Order, Plan, Stage, Task};
 use crate::cluster::{Cluster, Implied};
 use crate::host::Step;
@@ -36,6 +37,11 @@ pub fn release(plan: &mut Plan, inputs: &Inputs, releases: &[Release]) -> Result
         one.before.iter().for_each(|script| append(plan, run(cluster, script)));
         append(plan, on_lead(&one.key, format!("Install {}", one.name), release::install(inputs, lead, one)?));
         one.after.iter().for_each(|script| append(plan, run(cluster, script)));
+    }
+    if cluster.spec.network.plugin.is_addon() {
+        let mut stages = Stages::default();
+        super::create::probe(&mut stages, inputs, &[]);
+        stages.plan(cluster).stages.into_iter().for_each(|stage| append(plan, stage));
     }
     Ok(())
 }

@@ -6,6 +6,7 @@ use serde::Serialize;
 
 use crate::install::status::Symptom;
 use crate::plan::expiry::{CertificateValidity, Expiry};
+use crate::probe::{Outcome, Outcomes};
 
 /// How a cluster is.
 #[derive(Debug, Serialize)]
@@ -14,6 +15,38 @@ pub struct ClusterStatus {
     pub cluster: String,
     pub well: bool,
     pub concerns: Vec<ConcernStatus>,
+    /// Checks without a result. They count neither as healthy nor as unhealthy.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub unknown: Vec<UnknownCheck>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct UnknownCheck {
+    pub concern: &'static str,
+    pub hosts: Vec<String>,
+    pub reason: String,
+}
+
+impl ClusterStatus {
+    /// Adds the concern `network`.
+    pub fn add_probe(&mut self, outcomes: &Outcomes) {
+        let known = outcomes.0.iter().filter(|(_, outcome)| !matches!(outcome, Outcome::Unknown(_)));
+        let line = |(node, outcome): (&String, &Outcome)| StatusLine {
+            host: node.clone(),
+            subject: String::new(),
+            well: matches!(outcome, Outcome::Passed { .. }),
+            detail: outcome.describe(node),
+        };
+        let lines: Vec<StatusLine> = known.map(line).collect();
+        self.well &= lines.iter().all(|line| line.well);
+        self.concerns.extend((!lines.is_empty()).then_some(ConcernStatus { name: "network", lines }));
+        let unknown = outcomes.unknown().into_iter();
+        self.unknown.extend(unknown.map(|(reason, hosts)| UnknownCheck {
+            concern: "network",
+            hosts,
+            reason: reason.into(),
+        }));
+    }
 }
 
 /// One side of a cluster.
@@ -21,7 +54,7 @@ pub struct ClusterStatus {
 #[serde(rename_all = "camelCase")]
 pub struct ConcernStatus {
     /// `hosts`, `nodes`, `control-plane`, `endpoint`, `etcd`, `registry`, `monitoring`, `applications`, `addons`, `certificates`, `services`,
-    /// `disk`, `drift`.
+    /// `disk`, `drift`, `network`.
     pub name: &'static str,
     pub lines: Vec<StatusLine>,
 }
@@ -115,7 +148,7 @@ pub fn status(
     concerns.push(ConcernStatus { name: "drift", lines: drift });
     concerns.retain(|concern| !concern.lines.is_empty());
     let well = concerns.iter().flat_map(|concern| &concern.lines).all(|line| line.well);
-    ClusterStatus { cluster: cluster.to_owned(), well, concerns }
+    ClusterStatus { cluster: cluster.to_owned(), well, concerns, unknown: Vec::new() }
 }
 
 fn lines_of(hosts: &[HostStatus], concern: &str) -> Vec<StatusLine> {

@@ -47,6 +47,8 @@ pub enum PartFinding {
     Holds,
     /// It would be changed; with both contents where they may be shown.
     Differs(Option<FileChange>),
+    /// Its check got no answer. A run treats it as differing.
+    Unknown,
 }
 
 impl Survey {

@@ -7,6 +7,8 @@ use include_dir::{Dir, include_dir};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use crate::oci::reference;
+
 static PRESETS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/manifests/addons");
 static CHARTS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/manifests/charts");
 
@@ -107,6 +109,17 @@ pub fn with_needs<'a>(names: impl IntoIterator<Item = &'a str>) -> Result<Vec<(S
         all.push((name.to_owned(), preset));
     }
     Ok(all)
+}
+
+/// For a preset with a chart of `kk`'s own: its images, each with the one of `wanted` that has the same repository.
+pub fn replaced_images(name: &str, wanted: &[String]) -> Vec<(String, String)> {
+    let preset = text(name).and_then(|text| read(name, text)).ok().filter(|preset| preset.chart.repo.is_empty());
+    let replace = |old: String| {
+        let new =
+            wanted.iter().find(|new| reference::split(new).0 == reference::split(&old).0 && !is_own_image(new))?;
+        Some((old, new.clone()))
+    };
+    preset.into_iter().flat_map(|preset| preset.images).filter_map(replace).collect()
 }
 
 /// The files of a chart of `kk`'s own, by their paths in it; `None` where it has none of this name.

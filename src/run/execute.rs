@@ -212,10 +212,15 @@ impl Executor {
                 (format!("{stage}/{name}"), title.to_owned())
             }
             OperatorWork::Application(action) => (action.id.clone(), action.title.clone()),
+            OperatorWork::Probe(_) => (format!("{stage}/network"), super::probe::TITLE.to_owned()),
             OperatorWork::KeepFile { path, .. } => (format!("{stage}/keep-file"), format!("Keep {}", path.display())),
         };
         let host = OPERATOR.to_owned();
         self.events.emit(Event::StepStarted { host: host.clone(), step: step.clone(), title: title.clone() });
+        if let OperatorWork::Probe(probe) = work {
+            let done = self.probe(&step, probe, &shared.left_out).await;
+            return reporter.end(host, OPERATOR, &step, 0, done.map(|()| ChangedParts::default())).await;
+        }
         let done = self.operator.perform(work, shared.progress.part(self.most_pushed(work))).await.map_err(|error| {
             let mut failure = StepFailure::new(None, &step, &title, "");
             failure.source = Some(Box::new(error));

@@ -13,6 +13,7 @@ mod lock;
 mod operator;
 mod outcomes;
 mod peers;
+mod probe;
 mod progress;
 #[cfg(test)]
 mod scale;
@@ -25,6 +26,7 @@ mod survey;
 mod tests;
 pub mod timeline;
 mod trouble;
+mod watch;
 
 use std::collections::BTreeMap;
 use std::io;

@@ -88,6 +88,8 @@ impl OperatorActions for Operator {
                         .map_err(|source| OperatorError::Manage { task, registry, source })
                 }
                 OperatorWork::Application(action) => Err(OperatorError::Application { reason: action.title.clone() }),
+                // It needs the hosts, so the executor runs it.
+                OperatorWork::Probe(_) => Ok(0),
                 OperatorWork::KeepFile { path, content } => keep_file(path, content)
                     .map(usize::from)
                     .map_err(|source| OperatorError::File { path: path.clone(), source }),

@@ -8,6 +8,7 @@ use super::error::StepFailure;
 use super::executor::Executor;
 use super::outcomes::ChangedParts;
 use super::trouble::{StepTrouble, advise, broken, quoted};
+use super::watch::broken_component;
 use crate::host::part::script::{
     PartOutcome, PartVerdict, ResultMarker, apply_script, apply_timeout, check_script, check_timeout, read_apply,
     read_check,
@@ -40,6 +41,7 @@ impl Executor {
                     return Err(advise(StepFailure::of_machine(machine.name(), &step.id, &step.title, error)));
                 }
                 Err(StepTrouble::Step(failure)) => return Err(advise(*failure)),
+                Err(StepTrouble::Component(failure)) => return Err(*failure),
                 Ok(()) => return Ok(ChangedParts::named(changed)),
             }
         }
@@ -77,7 +79,11 @@ impl Executor {
 
         let marker = ResultMarker::random();
         let text = apply_script(step, &differing, ways.places, &marker);
-        let output = machine.run(&Script::new(text, apply_timeout(step))).await?;
+        let script = Script::new(text, apply_timeout(step));
+        let output = tokio::select! {
+            output = machine.run(&script) => output?,
+            failure = broken_component(machine, step, &ways.places.left_out) => return Err(StepTrouble::Component(failure.into())),
+        };
         let outcomes = read_apply(step, &marker, &output.stdout);
         let has_changed =
             |(index, outcome): &&(usize, PartOutcome)| *outcome == PartOutcome::Changed && step.parts[*index].changes();

@@ -75,6 +75,7 @@ async fn look(machine: &dyn Machine, step: &Step, places: &RecordPaths) -> Resul
         .zip(&step.parts)
         .map(|(verdict, part)| match (verdict, part) {
             (PartVerdict::Holds, _) => PartFinding::Holds,
+            (PartVerdict::Unknown, _) => PartFinding::Unknown,
             (PartVerdict::Differs { .. }, Part::Command(command)) => PartFinding::Differs(command.change.clone()),
             (PartVerdict::Differs { .. }, _) => PartFinding::Differs(None),
         })

@@ -11,6 +11,8 @@ pub(super) enum StepTrouble {
     Machine(MachineError),
     /// A part of the step failed.
     Step(Box<StepFailure>),
+    /// A component that the step waits for is broken. The failure has its own hint.
+    Component(Box<StepFailure>),
 }
 
 impl From<MachineError> for StepTrouble {

@@ -69,11 +69,18 @@ fn summary(concern: &ConcernStatus) -> String {
     }
 }
 
+/// What is unknown, and the last word.
 fn verdict(found: &ClusterStatus) -> String {
-    match found.well {
-        true => say!("the cluster is healthy", "集群健康"),
-        false => say!("the cluster is not healthy", "集群不健康"),
-    }
+    let unknown = found.unknown.iter().map(|one| {
+        let (concern, hosts, reason) = (word(one.concern), one.hosts.join(", "), message(&one.reason));
+        say!("not checked: {concern} on {hosts}: {reason}\n", "未检查：{hosts} 上的{concern}：{reason}\n")
+    });
+    unknown.collect::<String>()
+        + &match found.well {
+            true if !found.unknown.is_empty() => say!("all that could be checked is healthy", "能检查的项目都健康"),
+            true => say!("the cluster is healthy", "集群健康"),
+            false => say!("the cluster is not healthy", "集群不健康"),
+        }
 }
 
 #[cfg(test)]
@@ -95,7 +102,7 @@ mod tests {
             },
             ConcernStatus { name: "certificates", lines: vec![line("*", "", true, "42 certificates")] },
         ];
-        ClusterStatus { cluster: "sample".into(), well: node2, concerns }
+        ClusterStatus { cluster: "sample".into(), well: node2, concerns, unknown: Vec::new() }
     }
 
     #[test]

@@ -20,7 +20,10 @@ const CALLS: [&str; 9] = [
 ];
 
 /// Files that may, and why.
-const ALLOWED: [(&str, &str); 1] = [("run/scale.rs", "measures the tests' own process, and is no part of the program")];
+const ALLOWED: [(&str, &str); 2] = [
+    ("probe/agent.rs", "reads its pod's MTU from sysfs"),
+    ("run/scale.rs", "measures the tests' own process, and is no part of the program"),
+];
 
 #[test]
 fn files_are_opened_in_one_module() {

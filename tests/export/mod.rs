@@ -14,6 +14,7 @@ mod in_place;
 mod lock;
 mod look;
 mod no_cache;
+mod pins;
 mod presets;
 mod programs;
 mod sbom;

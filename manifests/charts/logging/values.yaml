@@ -1,6 +1,6 @@
 images:
-  server: docker.io/victoriametrics/victoria-logs:v1.52.1
-  agent: docker.io/victoriametrics/vlagent:v1.52.1
+  server: docker.io/victoriametrics/victoria-logs:v1.53.0
+  agent: docker.io/victoriametrics/vlagent:v1.53.0
 retention: 15d
 # At this size the oldest days go.
 maxSize: 16GB

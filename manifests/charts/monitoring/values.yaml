@@ -12,7 +12,7 @@ images:
   prometheus: quay.io/prometheus/prometheus:v3.16.0
   alertmanager: quay.io/prometheus/alertmanager:v0.35.0
   kubeStateMetrics: registry.k8s.io/kube-state-metrics/kube-state-metrics:v2.20.0
-  haproxy: docker.io/library/haproxy:2.6.12
+  haproxy: docker.io/library/haproxy:3.2.26
   # Shows dashboards; it stores nothing.
   dashboards: docker.io/victoriametrics/victoria-metrics:v1.151.0
   # Of engine victoriametrics.

@@ -1,6 +1,7 @@
 //! `kk artifact …`: the file that crosses the gap.
 
 mod check;
+mod check_pins;
 mod convert;
 mod diff;
 mod export;
@@ -24,6 +25,7 @@ use crate::jobs::JobError;
 #[derive(Subcommand, Debug)]
 pub enum ArtifactCommand {
     Check(check::Args),
+    CheckPins(check_pins::Args),
     Convert(convert::Args),
     Diff(diff::Args),
     Export(export::Args),
@@ -46,6 +48,7 @@ pub enum ArtifactCommand {
 pub fn run(command: ArtifactCommand) -> Result<(), JobError> {
     match command {
         ArtifactCommand::Check(args) => check::run(args),
+        ArtifactCommand::CheckPins(args) => check_pins::run(args),
         ArtifactCommand::Convert(args) => convert::run(args),
         ArtifactCommand::Diff(args) => diff::run(args),
         ArtifactCommand::Export(args) => export::run(args),

@@ -33,6 +33,12 @@ pub struct Facts {
     pub machine_id: String,
     pub product_uuid: String,
     pub cpus: u32,
+    /// Those of x86-64-v2 that the CPU has, and `fpu`. Empty on other architectures.
+    #[serde(skip)]
+    pub cpu_flags: BTreeSet<String>,
+    /// Major and minor version.
+    #[serde(skip)]
+    pub glibc: Option<(u32, u32)>,
     /// Bytes.
     pub memory: u64,
     /// Bytes.
@@ -58,8 +64,14 @@ pub struct Facts {
     /// 1 or 2; 0 where the host did not say.
     pub cgroup: u8,
     pub controllers: BTreeSet<String>,
-    /// Feature → whether the kernel has it: `overlay`, `bridge-netfilter`, `vxlan`, `iptables-nat`, `nftables`, `ipvs`.
+    /// Feature → whether the kernel has it: `overlay`, `bridge-netfilter`, `conntrack`, `vxlan`, `iptables-nat`, `nftables`, `ipvs`.
     pub features: BTreeMap<String, Feature>,
+    /// Kernel module → the file that blacklists it.
+    #[serde(skip)]
+    pub blacklisted: BTreeMap<String, String>,
+    /// The numeric kernel parameters in the host's own files.
+    #[serde(skip)]
+    pub sysctls: Vec<SysctlLine>,
     pub ip_forward: bool,
     /// Those of the commands asked for that are there.
     pub commands: BTreeSet<String>,
@@ -69,8 +81,20 @@ pub struct Facts {
     pub units: Vec<UnitFact>,
     /// ufw is switched on.
     pub ufw: bool,
+    /// An input or forward chain of nftables drops by default.
+    #[serde(skip)]
+    pub nftables_drops: bool,
+    /// kk has added firewall rules.
+    #[serde(skip)]
+    pub firewall_managed: bool,
+    /// The sources of firewalld's zones, except kk's.
+    #[serde(skip)]
+    pub firewall_sources: Vec<String>,
     /// `Enforcing`, `Permissive` or `Disabled`.
     pub selinux: Option<String>,
+    /// `/etc/selinux/config` says `enforcing`.
+    #[serde(skip)]
+    pub selinux_enforces_at_boot: bool,
     /// kk has brought something to this host and has not been removed from it. An operating system that it has prepared
     /// does not count: what runs there is still somebody else's.
     pub kk: bool,
@@ -250,6 +274,15 @@ pub struct DataFolder {
     pub holds: Vec<String>,
     /// A program that kk has installed has its data there.
     pub in_use: bool,
+}
+
+/// A line of a sysctl file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SysctlLine {
+    /// `/etc/sysctl.conf:28`
+    pub place: String,
+    pub key: String,
+    pub value: i64,
 }
 
 /// A swap area.

@@ -3,7 +3,7 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 
-use super::{Clearing, Facts, Feature, InterfaceAddress, Listener, Mount, Swap, UnitFact};
+use super::{Clearing, Facts, Feature, InterfaceAddress, Listener, Mount, Swap, SysctlLine, UnitFact};
 
 /// Longer values are cut.
 const LONGEST_VALUE: usize = 1024;
@@ -48,6 +48,16 @@ fn read(facts: &mut Facts, key: &str, value: String) {
         "os.VERSION_ID" => facts.os.version = unquote(&value),
         "os.PRETTY_NAME" => facts.os.name = unquote(&value),
         "cpus" => facts.cpus = value.parse().unwrap_or(0),
+        "cpu-flag" if facts.cpu_flags.len() < LONGEST_LIST => {
+            facts.cpu_flags.insert(value);
+        }
+        "glibc" => facts.glibc = glibc(&value),
+        "modprobe" if facts.blacklisted.len() < LONGEST_LIST => facts.blacklisted.extend(blacklisted(&value)),
+        "sysctl" if facts.sysctls.len() < LONGEST_LIST => facts.sysctls.extend(sysctl(&value)),
+        "nftables-drops" => facts.nftables_drops = value == "yes",
+        "firewall-managed" => facts.firewall_managed = value == "yes",
+        "firewall-source" => push(&mut facts.firewall_sources, value),
+        "selinux-at-boot" => facts.selinux_enforces_at_boot = value == "enforcing",
         "memory.MemTotal" => facts.memory = kib(&value),
         "memory.MemAvailable" => facts.memory_available = kib(&value),
         "swap" => {
@@ -178,6 +188,31 @@ impl PartialUnit {
     }
 }
 
+/// `glibc 2.36`
+fn glibc(text: &str) -> Option<(u32, u32)> {
+    let mut numbers = text.strip_prefix("glibc ")?.split('.').map(|number| number.parse().ok());
+    Some((numbers.next()??, numbers.next()??))
+}
+
+/// Module and file of `FILE:blacklist MODULE` or `FILE:install MODULE /bin/false`.
+fn blacklisted(line: &str) -> Option<(String, String)> {
+    let (file, rule) = line.split_once(':')?;
+    let module = match rule.split_whitespace().collect::<Vec<_>>()[..] {
+        ["blacklist", module, ..] => module,
+        ["install", module, command, ..] if matches!(command.rsplit('/').next(), Some("true" | "false")) => module,
+        _ => return None,
+    };
+    Some((module.replace('-', "_"), file.to_owned()))
+}
+
+/// `FILE:LINE:KEY = NUMBER`
+fn sysctl(line: &str) -> Option<SysctlLine> {
+    let (left, value) = line.split_once('=')?;
+    let (place, key) = left.rsplit_once(':')?;
+    let key = key.trim().trim_start_matches('-').replace('/', ".");
+    Some(SysctlLine { place: place.to_owned(), key, value: value.trim().parse().ok()? })
+}
+
 /// The interface of a line of `ip route`.
 fn interface_of(route: &str) -> Option<String> {
     route.split_ascii_whitespace().skip_while(|word| *word != "dev").nth(1).map(str::to_owned)
@@ -194,7 +229,8 @@ fn listener(line: &str) -> Option<Listener> {
 
 /// Without control characters: values end up in messages on a terminal.
 fn clean(value: &str) -> String {
-    value.chars().filter(|character| !character.is_control()).take(LONGEST_VALUE).collect::<String>().trim().to_string()
+    let characters = value.chars().map(|character| if character == '\t' { ' ' } else { character });
+    characters.filter(|character| !character.is_control()).take(LONGEST_VALUE).collect::<String>().trim().to_string()
 }
 
 /// A file in base64; nothing where it is not whole, as the script cuts it at 64 KiB.

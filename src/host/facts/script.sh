@@ -17,6 +17,8 @@ printf 'machine-id=%s\n' "$(kk_first /etc/machine-id)"
 printf 'product-uuid=%s\n' "$(kk_first /sys/class/dmi/id/product_uuid)"
 { cat /etc/os-release 2>/dev/null || cat /usr/lib/os-release 2>/dev/null; } | grep -E '^(ID|VERSION_ID|PRETTY_NAME)=' | head -n 3 | sed 's/^/os./'
 printf 'cpus=%s\n' "$(nproc 2>/dev/null || grep -c '^processor' /proc/cpuinfo)"
+sed -nE '/^flags/ { s/^[^:]*://p; q; }' /proc/cpuinfo | grep -owE 'fpu|cx16|lahf_lm|popcnt|sse4_1|sse4_2|ssse3' | sed 's/^/cpu-flag=/'
+printf 'glibc=%s\n' "$(getconf GNU_LIBC_VERSION 2>/dev/null)"
 sed -nE 's/^(MemTotal|MemAvailable): *([0-9]+) kB.*/memory.\1=\2/p' /proc/meminfo
 sed 1d /proc/swaps 2>/dev/null | head -n 16 | awk '{ print "swap=" $3 " " $1 }'
 
@@ -50,14 +52,22 @@ esac
 kk_loadable() { modprobe --dry-run --quiet "$1" 2>/dev/null && echo "feature=$2 loadable" || echo "feature=$2 missing"; }
 if grep -qw overlay /proc/filesystems; then echo feature=overlay present; else kk_loadable overlay overlay; fi
 if [ -e /proc/sys/net/bridge/bridge-nf-call-iptables ]; then echo feature=bridge-netfilter present; else kk_loadable br_netfilter bridge-netfilter; fi
+if [ -e /proc/sys/net/netfilter/nf_conntrack_max ]; then echo feature=conntrack present; else kk_loadable nf_conntrack conntrack; fi
 if unshare --net ip link add kk-probe type vxlan id 1 dstport 4789 2>/dev/null; then echo feature=vxlan present; else kk_loadable vxlan vxlan; fi
 if unshare --net ip link add kk-probe type ipip local 127.0.0.1 remote 127.0.0.1 2>/dev/null; then echo feature=ipip present; else kk_loadable ipip ipip; fi
-if unshare --net iptables -w 5 -t nat -N KK-PROBE 2>/dev/null; then echo feature=iptables-nat present; else kk_loadable iptable_nat iptables-nat; fi
+if unshare --net iptables -w 5 -t nat -N KK-PROBE 2>/dev/null; then echo feature=iptables-nat present
+elif modprobe --dry-run --quiet --all nft_compat nft_chain_nat 2>/dev/null; then echo feature=iptables-nat loadable
+else kk_loadable iptable_nat iptables-nat; fi
 # Containers bring their own nft; without one on the host, iptables in its name proves as much.
 if unshare --net nft add table ip kk-probe 2>/dev/null; then echo feature=nftables present
 elif iptables -V 2>/dev/null | grep -q nf_tables && unshare --net iptables -w 5 -t nat -N KK-PROBE 2>/dev/null; then echo feature=nftables present
 else kk_loadable nf_tables nftables; fi
 if [ -e /proc/net/ip_vs ]; then echo feature=ipvs present; else kk_loadable ip_vs ipvs; fi
+# A dry run of modprobe succeeds for a module that these lines forbid.
+grep -HE '^[[:space:]]*(blacklist|install)[[:space:]]' /etc/modprobe.d/*.conf /run/modprobe.d/*.conf /lib/modprobe.d/*.conf 2>/dev/null |
+  head -n 2000 | sed 's/^/modprobe=/'
+grep -HnE '^[[:space:]]*-?[a-z][^=]*=' /usr/lib/sysctl.d/*.conf /run/sysctl.d/*.conf /etc/sysctl.d/*.conf /etc/sysctl.conf 2>/dev/null |
+  grep -vE '^/etc/sysctl.d/(99|zz)-kk.conf:' | head -n 2000 | sed 's/^/sysctl=/'
 printf 'ip-forward=%s\n' "$(kk_first /proc/sys/net/ipv4/ip_forward)"
 
 for kk_command in awk cat chmod chown chronyd conntrack cp cut df ebtables ethtool find flock getconf grep gzip hostname ip \
@@ -72,15 +82,19 @@ if [ -d /run/systemd/system ]; then
     containerd.service docker.service crio.service cri-docker.service etcd.service kubelet.service registry.service \
     docker-registry.service haproxy.service k3s.service k3s-agent.service rke2-server.service rke2-agent.service \
     k0scontroller.service k0sworker.service snap.microk8s.daemon-kubelite.service firewalld.service ufw.service \
-    nftables.service systemd-resolved.service 2>/dev/null | sed 's/^/unit=/'
+    nftables.service fapolicyd.service systemd-resolved.service 2>/dev/null | sed 's/^/unit=/'
 fi
 grep -qiE '^ENABLED=yes' /etc/ufw/ufw.conf 2>/dev/null && echo ufw=enabled
+nft list chains 2>/dev/null | grep -qE 'hook (input|forward) .*policy drop' && echo nftables-drops=yes
+[ -e /var/lib/kk/firewall ] && echo firewall-managed=yes
+grep -h --exclude=00-kk.xml '^  <source address=' /etc/firewalld/zones/*.xml 2>/dev/null | cut -d'"' -f2 | head -n 2000 | sed 's/^/firewall-source=/'
+grep -qE '^SELINUX=enforcing' /etc/selinux/config 2>/dev/null && echo selinux-at-boot=enforcing
 command -v getenforce >/dev/null && printf 'selinux=%s\n' "$(getenforce 2>/dev/null)"
 
 # Where only the operating system was prepared, nothing that is there is kk's yet.
 # These names are kk's own, and systemd's.
 # shellcheck disable=SC2010
-{ ls -A /var/lib/kk | grep -vxE 'blocks|hostname-before|site|units'; ls -A /var/lib/kk/units | grep -vxF kk-service-route.service; } 2>/dev/null | grep -q . && echo kk=yes
+{ ls -A /var/lib/kk | grep -vxE 'blocks|firewall|hostname-before|site|units'; ls -A /var/lib/kk/units | grep -vxF kk-service-route.service; } 2>/dev/null | grep -q . && echo kk=yes
 # shellcheck disable=SC2012
 ls /var/lib/kk/units 2>/dev/null | head -n 100 | sed 's/^/kk-unit=/'
 [ -s /var/lib/kk/clearing ] && printf 'clearing=%s\n' "$(head -c 20 /var/lib/kk/clearing)"

@@ -35,6 +35,7 @@ kk_apply_archive() {
     sh "$kk_into" {} +
   xargs -0 sh -c 'into=$1; shift; for each; do mv -fT -- "$each" "$into/$each" || exit 1; done' \
     sh "$kk_into" <"$kk_record.names"
+  ! kk_has_selinux || (cd -- "$kk_into" && xargs -0 restorecon -- <"$kk_record.names")
   cd /
   rm -rf --one-file-system -- "$kk_temp"
   (kk_stat_archive "$kk_into" "$kk_asked" "$kk_record.names") >"$kk_record.new"

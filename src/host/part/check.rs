@@ -14,6 +14,9 @@ pub(super) const CHECK_SECONDS: u64 = 60;
 /// Exit status of a check: it differs, but the bytes are on the host already.
 pub(super) const NO_UPLOAD: u8 = 3;
 
+/// Exit status of a command's check that got no answer: `EX_TEMPFAIL`.
+pub const NO_ANSWER: i32 = 75;
+
 /// What a check says of one part.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PartVerdict {
@@ -22,6 +25,8 @@ pub enum PartVerdict {
     Differs {
         upload: bool,
     },
+    /// The check timed out, or got no answer.
+    Unknown,
 }
 
 /// A script that checks all parts and changes nothing.
@@ -61,6 +66,7 @@ pub fn read_check(step: &Step, marker: &ResultMarker, stdout: &str) -> Option<Ve
         let heavy = step.parts[index].source().is_some();
         *slot = Some(match status {
             0 => PartVerdict::Holds,
+            NO_ANSWER | 124 | 137 if matches!(step.parts[index], Part::Command(_)) => PartVerdict::Unknown,
             status => PartVerdict::Differs { upload: heavy && status != i32::from(NO_UPLOAD) },
         });
     }

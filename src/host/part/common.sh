@@ -14,9 +14,14 @@ kk_attributes() {
   [ "$2" = "$5" ] || [ "$2" = "$7" ] || return 1
   [ -z "$3" ] || [ "$3" = "$6" ] || [ "$3" = "$8" ]
 }
+# mv keeps the SELinux label of where a file was written, and systemd may not execute a file with that of /var/lib.
+kk_has_selinux() { [ -e /sys/fs/selinux/enforce ] && command -v restorecon >/dev/null; }
 kk_place() {
   chown -- "$4" "$1" && chmod "$3" "$1" || return 1
-  mv -fT -- "$1" "$2" && return 0
+  if mv -fT -- "$1" "$2"; then
+    ! kk_has_selinux || restorecon -- "$2" || return 1
+    return 0
+  fi
   [ -f "$2" ] && [ ! -L "$2" ] || return 1
   echo "$2 cannot be replaced (a mount?), so it is written in place" >&2
   chown -- "$4" "$2" && chmod "$3" "$2" && cat -- "$1" >"$2" && rm -f -- "$1"

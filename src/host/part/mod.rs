@@ -22,6 +22,7 @@ use std::time::Duration;
 use secrecy::SecretString;
 
 pub use absent::REMOVE;
+pub use check::NO_ANSWER;
 
 use crate::digest::Digest;
 use file_changes::FileChange;

@@ -1,6 +1,6 @@
 //! What Kubernetes itself says about its hosts.
 
-use super::{api_server_url, kubeadm::bind_port};
+use super::{api_server_url, bind_port, everywhere, proxy_mode};
 use crate::cluster::{Cluster, Distribution, Host, ProxyMode, Role};
 use crate::install::certs::CertificateName;
 use crate::install::certs::on_hosts::{
@@ -30,6 +30,12 @@ pub const KUBERNETES: Concern = Concern {
     ports,
     kernel,
     room: |_| vec![FilledFolder { folder: KUBELET_DATA.into(), with: FilledBy::Bytes(KUBELET_ROOM) }],
+    ready: |cluster| match cluster.spec.kubernetes.disable_kube_proxy {
+        true => Vec::new(),
+        false => {
+            vec![everywhere::daemon_runs("kube-proxy", cluster, "kube-system", "kube-proxy", "-l k8s-app=kube-proxy")]
+        }
+    },
     services: &["kubelet"],
     status,
     support,
@@ -49,7 +55,7 @@ pub const KUBERNETES: Concern = Concern {
         // Of kube-proxy's mode ipvs.
         sets: &["KUBE-"],
         tables: &["ip kube-proxy", "ip6 kube-proxy"],
-        links: &[],
+        links: &["kube-ipvs0"],
         ..Leftovers::NOTHING
     },
     certificates: &[
@@ -166,21 +172,22 @@ fn ports(cluster: &Cluster, host: &Host) -> Vec<Port> {
 }
 
 fn kernel(cluster: &Cluster) -> Vec<KernelFeature> {
-    let bridges = KernelFeature {
-        name: "bridge-netfilter",
-        module: "br_netfilter",
-        because: "without it, pods on bridges cannot reach Services",
-        instead: None,
-    };
     const IPTABLES: &str = "set kubernetes.proxyMode to iptables";
     const NFTABLES: &str = "set kubernetes.proxyMode to nftables";
-    let (name, module, because, instead) = match cluster.spec.kubernetes.proxy_mode {
-        _ if cluster.spec.kubernetes.disable_kube_proxy => return vec![bridges],
-        ProxyMode::Ipvs => ("ipvs", "ip_vs", "proxyMode is ipvs", IPTABLES),
-        ProxyMode::Nftables => ("nftables", "nf_tables", "proxyMode is nftables", IPTABLES),
-        ProxyMode::Iptables => ("iptables-nat", "iptable_nat", "proxyMode is iptables", NFTABLES),
+    let conntrack = KernelFeature {
+        name: "conntrack",
+        module: "nf_conntrack",
+        because: "Services need connection tracking",
+        instead: None,
     };
-    vec![bridges, KernelFeature { name, module, because, instead: Some(instead) }]
+    let mode = ProxyMode::ALL.iter().find(|mode| mode.name() == proxy_mode(cluster));
+    let (name, module, because, instead) = match mode {
+        _ if cluster.spec.kubernetes.disable_kube_proxy => return vec![KernelFeature::BRIDGES, conntrack],
+        Some(ProxyMode::Ipvs) => ("ipvs", "ip_vs", "proxyMode is ipvs", IPTABLES),
+        Some(ProxyMode::Nftables) => ("nftables", "nf_tables", "proxyMode is nftables", IPTABLES),
+        Some(ProxyMode::Iptables) | None => ("iptables-nat", "iptable_nat", "proxyMode is iptables", NFTABLES),
+    };
+    vec![KernelFeature::BRIDGES, conntrack, KernelFeature { name, module, because, instead: Some(instead) }]
 }
 
 fn status(cluster: &Cluster, host: &Host) -> String {

@@ -63,13 +63,15 @@ pub fn coredns_runs() -> Part {
 /// The kubelet starts a container that ends again and again only after a pause, and pulls an image that it could not get only after
 /// one; both grow to five minutes. So a run that follows when the cause is gone deletes such pods first.
 fn pods_run(title: String, check: String, pods: &str) -> Part {
-    let script = |call: &str| {
-        format!(
-            "{}kk_pods() {{ kk_kubectl get pods {pods} --no-headers \"$@\"; }}\nkk_namespaced() {{ kk_kubectl {} \"$@\"; }}\n{}{call}",
-            shell::function("kubectl", KUBECTL),
-            pods.split(" -l ").next().unwrap_or(pods),
-            include_str!("pods.sh"),
-        )
-    };
-    Part::wait_after(script("kk_without_pause"), title, check, script("kk_why_not"), PATIENCE)
+    Part::wait_after(pods_script(pods, "kk_without_pause"), title, check, pods_script(pods, "kk_why_not"), PATIENCE)
+}
+
+/// A call of a function of `pods.sh` for these pods.
+pub fn pods_script(pods: &str, call: &str) -> String {
+    format!(
+        "{}kk_pods() {{ kk_kubectl get pods {pods} --no-headers \"$@\"; }}\nkk_namespaced() {{ kk_kubectl {} \"$@\"; }}\n{}{call}",
+        shell::function("kubectl", KUBECTL),
+        pods.split(" -l ").next().unwrap_or(pods),
+        include_str!("pods.sh"),
+    )
 }

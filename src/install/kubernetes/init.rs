@@ -3,12 +3,12 @@
 use std::time::Duration;
 
 use secrecy::{ExposeSecret, SecretString};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::{CLEAN, JOINED, KUBECTL, binaries, kubeadm};
-use crate::cluster::Host;
-use crate::host::Step;
+use crate::cluster::{Host, ProxyMode};
 use crate::host::part::{Directory, Part};
+use crate::host::{Step, Watch};
 use crate::install::certs::Keys;
 use crate::install::shell::patiently;
 use crate::install::{Inputs, InstallError, config};
@@ -22,7 +22,14 @@ pub fn initialise(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     let mut parts = keys(inputs);
     if !inputs.is_node(host) {
         parts.push(private("/etc/kubernetes/kk"));
-        let documents = documents(inputs, host)?;
+        let mut documents = documents(inputs, host)?;
+        // Without it every node answers ARP for the addresses of Services. Running clusters keep what they have.
+        if kubeadm::proxy_mode(inputs.cluster) == ProxyMode::Ipvs.name()
+            && let [.., Value::Object(proxy)] = &mut documents
+            && let Some(ipvs) = proxy.entry("ipvs").or_insert_with(|| json!({})).as_object_mut()
+        {
+            ipvs.entry("strictARP").or_insert(true.into());
+        }
         parts.push(config::file(CONFIG, config::yaml_stream("kubeadm.yaml", &documents)?, &documents));
     }
     let skip = if inputs.cluster.spec.kubernetes.disable_kube_proxy { " --skip-phases=addon/kube-proxy" } else { "" };
@@ -35,7 +42,7 @@ pub fn initialise(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     if !inputs.is_node(host) {
         parts.extend(own_name_servers(inputs));
     }
-    Ok(Step::new("kubernetes/init", "Initialise Kubernetes", parts))
+    Ok(Step::new("kubernetes/init", "Initialise Kubernetes", parts).watching(Watch::Node))
 }
 
 /// kubeadm names the file of systemd-resolved in the settings of all kubelets, where that runs on the control plane. Other nodes may not

@@ -6,7 +6,7 @@ use super::init::{keys, kubeadm_command};
 use super::{KUBECTL, kubeadm};
 use crate::cluster::{Host, Role};
 use crate::host::part::{Absent, Part};
-use crate::host::{Step, quote};
+use crate::host::{Step, Watch, quote};
 use crate::install::{Inputs, InstallError, NodeState, config};
 
 const CONFIG: &str = "/etc/kubernetes/kk-join.yaml";
@@ -34,7 +34,7 @@ pub fn join(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
         if control_plane { "Join as a control plane" } else { "Join as a worker" },
         &format!("{clean}kubeadm join --config {CONFIG}\nrm -f {CONFIG}"),
     )?);
-    Ok(Step::new("kubernetes/join", "Join the cluster", parts))
+    Ok(Step::new("kubernetes/join", "Join the cluster", parts).watching(Watch::Node))
 }
 
 /// Removes the nodes that hosts became halfway in an earlier run, so that they may join again under their names.

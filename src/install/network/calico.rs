@@ -14,7 +14,7 @@ use crate::install::templates::embedded;
 use crate::install::unsupported::Refusals;
 use crate::install::{Inputs, InstallError};
 
-const NODE: &str = "quay.io/calico/node";
+pub const NODE: &str = "quay.io/calico/node";
 const CNI: &str = "quay.io/calico/cni";
 const CONTROLLERS: &str = "quay.io/calico/kube-controllers";
 const TYPHA: &str = "quay.io/calico/typha";

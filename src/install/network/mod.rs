@@ -11,10 +11,12 @@ use super::kubernetes::KUBECTL;
 use super::kubernetes::running_settings::LiveCluster;
 use super::unsupported::Refusals;
 use super::{Inputs, InstallError, shell};
-use crate::cluster::{Addon, Cluster, Implied, NetworkPlugin};
+use crate::bundle::Inventory;
+use crate::cluster::{Addon, Cluster, FlannelBackend, Host, Implied, NetworkPlugin};
 use crate::digest::Digest;
 use crate::host::Step;
-use crate::host::part::{Content, Part};
+use crate::host::part::{Content, NO_ANSWER, Part};
+use crate::probe::{self, ClusterProbe};
 use crate::yaml::YamlPath;
 
 /// The plugin of a cluster file; `None` for one that `kk` does not install.
@@ -85,6 +87,35 @@ pub fn apply(inputs: &Inputs) -> Result<Option<Step>, InstallError> {
     of(inputs.cluster.spec.network.plugin).map_or(Ok(None), |plugin| (plugin.install)(inputs, lead))
 }
 
+/// The probe of a cluster's nodes. `arch`: of a host, where it is known.
+pub fn probe(cluster: &Cluster, inventory: Option<&Inventory>, arch: impl Fn(&Host) -> Option<String>) -> ClusterProbe {
+    let platforms =
+        inventory.and_then(|inventory| inventory.image(probe::IMAGE)).map_or(&[][..], |image| &image.platforms);
+    let has_image = |host: &&Host| {
+        platforms.iter().any(|one| arch(host).is_none_or(|arch| one.platform == format!("linux/{arch}")))
+    };
+    let (nodes, without_image): (Vec<&Host>, Vec<&Host>) = cluster.nodes().into_iter().partition(has_image);
+    let names = |hosts: Vec<&Host>| hosts.into_iter().map(|host| host.name.clone()).collect();
+    let network = &cluster.spec.network;
+    let transport = match (network.plugin, network.flannel.backend_mode) {
+        (NetworkPlugin::Flannel, FlannelBackend::Vxlan) | (NetworkPlugin::Cilium, _) => Some("UDP 8472 (VXLAN)"),
+        (NetworkPlugin::Flannel, FlannelBackend::Wireguard) => Some("UDP 51820 (WireGuard)"),
+        (NetworkPlugin::Flannel, FlannelBackend::Udp) => Some("UDP 8285"),
+        (NetworkPlugin::Flannel, FlannelBackend::Ipip) => Some("IPIP"),
+        (NetworkPlugin::Calico, _) if network.calico.ipip_mode != "Never" => Some("IPIP, TCP 179 (BGP)"),
+        (NetworkPlugin::Calico, _) if network.calico.vxlan_mode != "Never" => Some("UDP 4789 (VXLAN)"),
+        _ => None,
+    };
+    ClusterProbe {
+        nodes: names(nodes),
+        without_image: names(without_image),
+        control_planes: names(cluster.control_planes()),
+        dns_domain: super::kubernetes::dns_domain(cluster).to_owned(),
+        transport: transport.map(str::to_owned),
+        ignored: cluster.spec.preflight.ignore.iter().any(|name| name == "network"),
+    }
+}
+
 /// A manifest, applied from a control plane. `object` gets its checksum: what counts is what was applied in the cluster, and the control
 /// plane that it is worked on from may be another one tomorrow.
 fn applied(title: &str, manifest: &str, object: &str) -> Part {
@@ -94,7 +125,7 @@ fn applied(title: &str, manifest: &str, object: &str) -> Part {
     let annotation = "-o 'jsonpath={.metadata.annotations.kk\\.dev/sha256}'";
     Part::command(
         title,
-        format!("[ \"$({KUBECTL} get {object} {annotation} 2>/dev/null)\" = {checksum} ]"),
+        format!("found=$({KUBECTL} get {object} --ignore-not-found {annotation}) || exit {NO_ANSWER}\n[ \"$found\" = {checksum} ]"),
         format!(
             "{}{}{}{KUBECTL} annotate --overwrite {object} kk.dev/sha256={checksum}",
             shell::function("kubectl", KUBECTL),

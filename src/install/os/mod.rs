@@ -1,6 +1,8 @@
 //! The operating system: name, name resolution, kernel settings.
 
 pub mod etc_hosts;
+pub mod firewall;
+pub mod kernel;
 mod no_proxy;
 
 use super::concern::{Concern, Leftovers, NOTHING};
@@ -9,7 +11,7 @@ use super::kubernetes::node_ip;
 use super::templates::embedded;
 use super::unsupported::Refusals;
 use super::{Inputs, InstallError, clock, endpoint, kubekey, service_route, shell};
-use crate::cluster::{Cluster, Host};
+use crate::cluster::{Cluster, Host, SelinuxMode};
 use crate::host::part::Part;
 use crate::host::{Step, quote};
 use crate::yaml::YamlPath;
@@ -55,8 +57,9 @@ pub const SYSTEM: Concern = Concern {
     },
     leaves: Leftovers {
         paths: &[
-            "/etc/modules-load.d/kk.conf",
-            "/etc/sysctl.d/99-kk.conf",
+            kernel::MODULES_FILE,
+            kernel::SYSCTL_FILE,
+            kernel::OLD_SYSCTL_FILE,
             service_route::FILES[0],
             service_route::FILES[1],
             CLOUD_INIT,
@@ -103,6 +106,8 @@ const FIELDS: &[ClusterField] = &[
     followed("spec.hosts[].labels", "labels are added to the node, and removed if the file no longer has them"),
     followed("spec.roleGroups", "new hosts are added; the taint is removed from a control plane that is also a worker"),
     followed("spec.system.skipConfigureOS", "names, kernel settings, swap and clock are managed, or no longer managed"),
+    followed("spec.system.firewall", "rules are added, or the firewall is disabled; `unchanged` undoes neither"),
+    followed("spec.system.selinux", "`permissive` turns enforcement off; `unchanged` does not turn it on again"),
     followed("spec.system.timezone", "the time zone of all hosts changes"),
     followed("spec.system.ntpServers", "chrony uses the new servers"),
     elsewhere("spec.system.debs", PACKAGES),
@@ -149,12 +154,14 @@ pub fn configure(inputs: &Inputs, names: &Part, host: &Host) -> Result<Step, Ins
     parts.extend([belongs(inputs), names.clone()]);
     parts.extend(endpoint::before_join(inputs, host)?);
     parts.push(kubekey::no_names());
+    parts.extend(inputs.found(host)?.firewall.parts(inputs.cluster, host));
+    parts.extend((inputs.cluster.spec.system.selinux == SelinuxMode::Permissive).then(selinux_permissive));
     if configures {
-        parts.extend(kernel(inputs)?);
+        parts.extend(kernel::parts(inputs, host)?);
         if inputs.cluster.has_node(&host.name) {
             parts.extend([interfaces_left_alone(), routes_left_alone()]);
+            parts.extend(swap_off(inputs.cluster));
         }
-        parts.extend(swap_off(inputs.cluster));
         parts.extend(service_route::parts(inputs, host)?);
         parts.extend(clock::parts(inputs.cluster, host));
     }
@@ -222,44 +229,13 @@ fn belongs(inputs: &Inputs) -> Part {
     Part::file(BELONGS, format!("cluster {}\nsite {}\n", inputs.cluster.name, inputs.keys.service_account.id()))
 }
 
-/// Kernel modules where they are modules, and the settings that Kubernetes' network needs.
-fn kernel(inputs: &Inputs) -> Result<Vec<Part>, InstallError> {
-    let settings = inputs
-        .templates
-        .render("sysctl.conf", serde_json::json!({ "ipv6": inputs.cluster.spec.network.is_dual_stack() }))?;
-    let mut check = String::new();
-    let mut apply = String::new();
-    for line in settings.lines() {
-        let Some((key, value)) = line.split_once('=').filter(|_| !line.trim_start().starts_with('#')) else { continue };
-        // sysctl.d(5): a dash stands before what may be missing.
-        let (key, value) = (key.trim(), value.trim());
-        let (key, may_be_missing) = key.strip_prefix('-').map_or((key, false), |key| (key, true));
-        let path = quote(&format!("/proc/sys/{}", key.replace('.', "/")));
-        let (holds, value) = match value.parse::<i64>() {
-            // What is turned off must be off.
-            Ok(0) => (format!("[ \"$(cat {path})\" -eq 0 ]"), "0".to_owned()),
-            // Limits may be higher already; for what is turned on, with a 1, the comparison is the same.
-            Ok(number) => (format!("[ \"$(cat {path})\" -ge {number} ]"), number.to_string()),
-            // Several numbers, which the kernel parts by tabs, or a text.
-            Err(_) => {
-                let value = quote(&value.split_whitespace().collect::<Vec<_>>().join(" "));
-                (format!("[ \"$(tr -s '\\t' ' ' <{path})\" = {value} ]"), value)
-            }
-        };
-        let holds = if may_be_missing { format!("{{ [ ! -e {path} ] || {holds}; }}") } else { holds };
-        check.push_str(&format!("{holds}\n"));
-        apply.push_str(&format!("{holds} || printf '%s\\n' {value} > {path}\n"));
-    }
-    Ok(vec![
-        Part::file("/etc/modules-load.d/kk.conf", "overlay\nbr_netfilter\n"),
-        Part::file("/etc/sysctl.d/99-kk.conf", settings),
-        Part::command(
-            "Load kernel modules",
-            "grep -qw overlay /proc/filesystems && [ -e /proc/sys/net/bridge/bridge-nf-call-iptables ]",
-            "modprobe overlay; modprobe br_netfilter",
-        ),
-        Part::command("Set kernel parameters", check, apply),
-    ])
+fn selinux_permissive() -> Part {
+    Part::command(
+        "Set SELinux to permissive",
+        "[ \"$(cat /sys/fs/selinux/enforce 2>/dev/null)\" != 1 ] && ! grep -qs '^SELINUX=enforcing' /etc/selinux/config",
+        "[ ! -e /sys/fs/selinux/enforce ] || setenforce 0\n\
+         [ ! -e /etc/selinux/config ] || sed -i 's/^SELINUX=enforcing/SELINUX=permissive/' /etc/selinux/config",
+    )
 }
 
 /// Kubelets refuse to start with swap unless told otherwise.
@@ -273,22 +249,6 @@ fn swap_off(cluster: &Cluster) -> Option<Part> {
 mod tests {
     use std::path::Path;
     use std::process::Command;
-
-    use super::*;
-    use crate::plan::tests::{cluster, with_inputs};
-
-    #[test]
-    fn a_kernel_may_lack_what_stands_behind_a_dash() {
-        let parts = with_inputs(&cluster(), kernel).unwrap();
-        let Some(Part::Command(command)) = parts.last() else { panic!("the parameters are set last") };
-        let succeeds = |script: &str, key: &str| {
-            let line = script.lines().find(|line| line.contains(key)).unwrap().replace("/proc/sys", "/proc/nowhere");
-            Command::new("sh").args(["-ec", &line]).output().unwrap().status.success()
-        };
-        for script in [&command.check, &command.apply] {
-            assert!(succeeds(script, "gc_thresh3") && !succeeds(script, "ip_forward"), "{script}");
-        }
-    }
 
     /// What the folder's file says after the script has run, which then finds it as it should be.
     fn kept_from(folder: &Path) -> String {

@@ -40,10 +40,7 @@ pub const CONTAINERD: Concern = Concern {
         ),
     ],
     components: &["containerd", "runc", "cni", "crictl"],
-    kernel: |_| {
-        let because = "containerd keeps images in overlay file systems";
-        vec![KernelFeature { name: "overlay", module: "overlay", because, instead: None }]
-    },
+    kernel: |_| vec![KernelFeature::OVERLAY],
     room: |cluster| match cluster.spec.kubernetes.container_manager {
         // It has its own images.
         ContainerManager::Docker => Vec::new(),

@@ -98,7 +98,7 @@ fn every_field_is_acted_upon_or_refused() {
             free.push(at);
         }
     }
-    insta::assert_snapshot!(free.join("\n"), @"
+    insta::assert_snapshot!(free.join("\n"), @r"
     /hosts
     /roleGroups
     /controlPlaneEndpoint/internalLoadbalancer
@@ -115,6 +115,8 @@ fn every_field_is_acted_upon_or_refused() {
     /system/postClusterInstall
     /system/postInstall
     /system/skipConfigureOS
+    /system/firewall
+    /system/selinux
     /kubernetes/version
     /kubernetes/clusterName
     /kubernetes/dnsDomain

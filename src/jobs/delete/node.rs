@@ -7,6 +7,7 @@ use super::leaving;
 use crate::cluster::Cluster;
 use crate::event::{Event, Events};
 use crate::install::kubernetes;
+use crate::install::os::firewall::HostFirewall;
 use crate::jobs::site::{ChangeOptions, Claim, Connected, Site, live};
 use crate::jobs::{JobError, Kind, files};
 use crate::language::{Language, message};
@@ -75,6 +76,7 @@ pub async fn run(options: DeleteNodeOptions, events: Events) -> Result<DeleteNod
         etcd: etcd.as_ref(),
         live: live.as_ref(),
         pods: &pods,
+        firewalls: facts.iter().map(|(host, facts)| (host.clone(), HostFirewall::of(&after, facts))).collect(),
         templates: &site.templates()?,
         kubeconfig: Some((site.kubeconfig(), kubeconfig)),
     };

@@ -22,7 +22,9 @@ pub async fn warn_about_volumes(rest: &Cluster, hosts: &Hosts, node: &str, event
     let names: Vec<String> =
         lost.iter().map(|LocalVolume { namespace, claim, .. }| format!("{namespace}/{claim}")).collect();
     warn(format!("These volumes are only on {node}, and their data is lost with it: {}", names.join(", ")));
-    let applications = list::of(api).await.unwrap_or_default();
+    let Ok(applications) = list::of(api).await else {
+        return warn("The applications could not be listed, so it is not known whether they have backups.".to_owned());
+    };
     for application in applications.iter().filter(|one| lost.iter().any(|volume| volume.namespace == one.name)) {
         let name = &application.name;
         warn(match &application.last_backup {

@@ -26,6 +26,7 @@ pub async fn collect(
     cluster: &Cluster,
     site: &Site,
     connect: &ConnectOptions,
+    probe: bool,
     events: &Events,
 ) -> Result<ReportSources, JobError> {
     // What may fail for good comes before the hosts are asked.
@@ -39,6 +40,9 @@ pub async fn collect(
 
     let (sessions, unreachable) = site.reach_all(cluster, connect, events).await?;
     let (mut status, mut expiry) = status::look_closely(cluster, site, &sessions, &unreachable, connect).await;
+    if probe {
+        status.add_probe(&status::probe(cluster, site, &sessions).await?);
+    }
     let (mut facts, _) = leases::ask(&sessions, "").await;
     let mut nodes = nodes(cluster, &sessions).await;
     clean(&redactor, &mut status, &mut expiry, &mut facts, &mut nodes);
@@ -91,6 +95,7 @@ fn clean(
 ) {
     let lines = status.concerns.iter_mut().flat_map(|concern| &mut concern.lines);
     let mut said: Vec<&mut String> = lines.flat_map(|line| [&mut line.subject, &mut line.detail]).collect();
+    said.extend(status.unknown.iter_mut().map(|check| &mut check.reason));
     said.extend(expiry.certificates.iter_mut().filter_map(|row| row.problem.as_mut()));
     for facts in facts.values_mut() {
         said.extend([&mut facts.os.name, &mut facts.kernel, &mut facts.arch]);

@@ -1,4 +1,4 @@
-//! `kk report`: a page for acceptance on site, to be printed and signed. Changes nothing on hosts.
+//! `kk report`: a page for acceptance on site, to be printed and signed. It runs probe pods, and changes nothing else.
 
 mod collect;
 pub mod model;
@@ -61,7 +61,7 @@ impl ReportOutcome {
 /// What a report of this cluster says now.
 pub async fn look(cluster: &Cluster, connect: &ConnectOptions, events: &Events) -> Result<AcceptanceReport, JobError> {
     let site = Site::of_cluster(cluster)?;
-    let found = collect::collect(cluster, &site, connect, events).await?;
+    let found = collect::collect(cluster, &site, connect, false, events).await?;
     Ok(model::report(cluster, &found))
 }
 
@@ -77,7 +77,7 @@ pub async fn run(options: &ReportOptions, events: &Events) -> Result<ReportOutco
     let key = options.signing.as_ref().map(|one| key::signing_key(&one.key, &one.passphrase)).transpose()?;
     let site = Site::of_cluster(&cluster)?;
     let template = site.templates()?.source(PAGE).unwrap_or_default();
-    let looking = collect::collect(&cluster, &site, &options.connect, events);
+    let looking = collect::collect(&cluster, &site, &options.connect, true, events);
     let found = status::checking(events, looking).await?;
     let report = model::report(&cluster, &found);
     let mut written = Vec::new();

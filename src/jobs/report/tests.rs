@@ -40,6 +40,7 @@ fn status(cluster: &Cluster) -> ClusterStatus {
     let free = [("/", "62 % free, 24.8 GiB"), ("/var/lib/containerd", "71 % free, 142.0 GiB")];
     let disks = hosts.iter().flat_map(|host| free.map(|(folder, free)| line(host, folder, true, free)));
     ClusterStatus {
+        unknown: Vec::new(),
         cluster: cluster.name.clone(),
         well: true,
         concerns: vec![

@@ -13,15 +13,22 @@ use crate::install::certs::Renew;
 use crate::install::kubernetes::running_settings::LiveCluster;
 use crate::install::{HostFindings, kubernetes};
 use crate::jobs::{JobError, files};
-use crate::plan::status::StatusLine;
+use crate::plan::status::{StatusLine, UnknownCheck};
 use crate::plan::{self, Plan, drift};
 use crate::run::{ConcurrencyLimits, survey};
 
 /// What a line is about that tells of a host with a new address.
 pub const ADDRESS: &str = "address";
 
-/// What differs, by host and part; hosts without a session are passed over. Nothing is changed, on hosts or here.
-pub async fn look(cluster: &Cluster, site: &Site, sessions: &Hosts, concurrency: usize) -> Vec<StatusLine> {
+/// What differs, by host and part; hosts without a session are passed over, and checks without an answer go to `unknown`.
+/// Nothing is changed, on hosts or here.
+pub async fn look(
+    cluster: &Cluster,
+    site: &Site,
+    sessions: &Hosts,
+    concurrency: usize,
+    unknown: &mut Vec<UnknownCheck>,
+) -> Vec<StatusLine> {
     let inventory = match site.installed() {
         Ok(Some(inventory)) => inventory,
         Ok(None) => {
@@ -51,8 +58,10 @@ pub async fn look(cluster: &Cluster, site: &Site, sessions: &Hosts, concurrency:
     let mut managed = drift::managed(&plan);
     managed.retain(|host, _| facts.contains_key(host));
     let compared = managed.iter().map(|(host, plan)| compare(host, plan, sessions));
-    let compared: Vec<Vec<StatusLine>> = futures::stream::iter(compared).buffered(concurrency).collect().await;
-    lines.extend(compared.into_iter().flatten());
+    for (differing, unanswered) in futures::stream::iter(compared).buffered(concurrency).collect::<Vec<_>>().await {
+        lines.extend(differing);
+        unknown.extend(unanswered);
+    }
     lines
 }
 
@@ -98,12 +107,12 @@ fn expected(
     plan.map_err(|source| JobError::internal(source.to_string(), source))
 }
 
-async fn compare(host: &str, plan: &Plan, sessions: &Hosts) -> Vec<StatusLine> {
+async fn compare(host: &str, plan: &Plan, sessions: &Hosts) -> (Vec<StatusLine>, Vec<UnknownCheck>) {
     match survey(plan, sessions, &RecordPaths::default(), ConcurrencyLimits::default()).await {
         Ok(survey) => drift::lines(host, plan, &survey),
         Err(error) => {
             let details = error.details().join("; ");
-            vec![line(host, false, format!("cannot be compared: {error}: {details}"))]
+            (vec![line(host, false, format!("cannot be compared: {error}: {details}"))], Vec::new())
         }
     }
 }

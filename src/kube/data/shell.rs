@@ -270,7 +270,11 @@ impl Application {
             if pod.status["phase"] == "Running" {
                 return Ok(shell);
             } else if !waited || !pod.is_live() || pod.kind.is_empty() {
-                let event = self.warnings().await.unwrap_or_default().remove(&pod.reference()).unwrap_or_default();
+                let event = crate::kube::diagnose::warnings(&self.kubectl)
+                    .await
+                    .unwrap_or_default()
+                    .remove(&pod.reference())
+                    .unwrap_or_default();
                 self.close([shell]).await;
                 return Err(Failure::new(format!("the pod that opens the volume of {} does not start", part.key()))
                     .details(self.quoted(&event))

@@ -5,6 +5,7 @@ mod steps;
 #[cfg(test)]
 mod tests;
 
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -14,6 +15,7 @@ use crate::cluster::Cluster;
 use crate::install::drain::PodOnNode;
 use crate::install::etcd::membership::EtcdMember;
 use crate::install::kubernetes::running_settings::LiveCluster;
+use crate::install::os::firewall::HostFirewall;
 use crate::install::templates::Templates;
 
 pub use guard::{LeaveRefusal, may_leave, may_leave_now, warnings};
@@ -38,6 +40,8 @@ pub struct Leaving<'a> {
     pub live: Option<&'a LiveCluster>,
     /// The pods on the node.
     pub pods: &'a [PodOnNode],
+    /// The firewalls of the hosts that answer.
+    pub firewalls: BTreeMap<String, HostFirewall>,
     pub templates: &'a Templates,
     /// The operator's access to what is left.
     pub kubeconfig: Option<(PathBuf, SecretString)>,

@@ -90,7 +90,8 @@ pub fn leave(leaving: &Leaving) -> Result<Plan, InstallError> {
     }
     stages.stage("hosts", "Remove the host's name").each(&after.spec.hosts, |host| {
         let parts = [Some(os::etc_hosts::all(&after)), endpoint::after_join(&after, host)];
-        [step_of_endpoint(parts.into_iter().flatten().collect())]
+        let rules = leaving.firewalls.get(&host.name).map(|firewall| firewall.parts(&after, host));
+        [step_of_endpoint(parts.into_iter().flatten().chain(rules.unwrap_or_default()).collect())]
     });
     renew::kubeconfig(&mut stages, leaving.kubeconfig.clone(), StageId::default());
     Ok(stages.plan(before))

@@ -33,6 +33,7 @@ fn with<T>(cluster: &Cluster, name: &str, etcd: Option<&EtcdView>, then: impl Fn
         etcd,
         live: Some(&live),
         pods: &[],
+        firewalls: BTreeMap::new(),
         templates: &templates,
         kubeconfig: Some(("kubeconfig".into(), SecretString::from("hush".to_owned()))),
     })

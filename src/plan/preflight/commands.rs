@@ -4,6 +4,7 @@ use super::{Finding, HostUnderCheck};
 use crate::host::facts::Feature;
 use crate::install::concern::Tool;
 use crate::install::concerns;
+use crate::install::os::kernel;
 use crate::packages::bringing;
 
 /// What kk's own scripts call.
@@ -34,6 +35,8 @@ pub(super) const NODES: &[Tool] = &[
 /// What a part of a cluster's life needs: host ports of pods, taking a cluster down.
 pub(super) const LATER: &[Tool] =
     &[("iptables", "iptables", "iptables"), ("pgrep", "procps", "procps-ng"), ("pkill", "procps", "procps-ng")];
+/// What installs the bundle's packages, so these cannot bring it.
+const TO_UNPACK: [&str; 7] = ["find", "flock", "gzip", "sha256sum", "stat", "tar", "timeout"];
 /// Until this minor version kube-proxy called conntrack.
 const CALLS_CONNTRACK: u32 = 31;
 
@@ -68,9 +71,10 @@ pub(super) fn tools(look: &HostUnderCheck) -> Vec<Tool> {
         if look.facts.swap_in_use() {
             needed.push(("swapoff", "mount", "util-linux"));
         }
-        if look.facts.features.values().any(|feature| *feature == Feature::Loadable) {
-            needed.push(("modprobe", "kmod", "kmod"));
-        }
+    }
+    let loads = look.facts.features.values().any(|feature| *feature == Feature::Loadable);
+    if loads && !kernel::features(look.cluster, look.host).is_empty() {
+        needed.push(("modprobe", "kmod", "kmod"));
     }
     needed
 }
@@ -79,6 +83,7 @@ fn missing(look: &HostUnderCheck, tools: &[Tool]) -> Option<(String, String)> {
     // Packages that the bundle brings come first of all.
     let brought = look.facts.packages.as_ref().map(|packages| &packages.names);
     let comes = |tool: &&Tool| {
+        let brought = brought.filter(|_| !TO_UNPACK.contains(&tool.0));
         brought.is_some_and(|names| [tool.1, tool.2].iter().any(|package| bringing(names, package).is_some()))
     };
     let missing = tools.iter().filter(|(name, ..)| !look.facts.commands.contains(*name));
@@ -96,7 +101,13 @@ fn missing(look: &HostUnderCheck, tools: &[Tool]) -> Option<(String, String)> {
     let debian = list(missing.iter().map(|tool| tool.1).collect(), " ");
     let red_hat = list(missing.iter().map(|tool| tool.2).collect(), " ");
     let plural = if missing.len() == 1 { "the command" } else { "the commands" };
-    let hint = format!("Install {debian} (Debian, Ubuntu) or {red_hat} (Red Hat and its derivatives) on the host.");
+    let hint = match missing.iter().any(|tool| TO_UNPACK.contains(&tool.0)) {
+        true => format!(
+            "Install {debian} (Debian, Ubuntu) or {red_hat} (Red Hat and its derivatives) from the installation media: \
+             kk cannot unpack the bundle's packages yet."
+        ),
+        false => format!("Install {debian} (Debian, Ubuntu) or {red_hat} (Red Hat and its derivatives) on the host."),
+    };
     Some((format!("{plural} {names}"), hint))
 }
 

@@ -39,7 +39,6 @@ pub(super) fn check(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
         etcd(look, findings);
     }
     docker(look, findings);
-    firewall(look, findings);
 }
 
 fn cluster(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
@@ -185,21 +184,4 @@ fn etcd(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
             "Move it away if you no longer need it, or set etcd.dataDir to another folder.",
         ));
     }
-}
-
-fn firewall(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
-    let firewalld = look.facts.unit("firewalld.service").is_some_and(|unit| unit.active);
-    let name = match (firewalld, look.facts.ufw) {
-        (true, _) => "firewalld",
-        (false, true) => "ufw",
-        (false, false) => return,
-    };
-    findings.push(look.warning(
-        "firewall",
-        format!("{name} is on, and may block connections between the hosts"),
-        format!(
-            "Allow traffic between the hosts and the pod addresses ({}), or turn {name} off.",
-            look.cluster.spec.network.kube_pods_cidr
-        ),
-    ));
 }

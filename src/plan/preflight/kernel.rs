@@ -1,10 +1,10 @@
 //! What the kernel must bring: control groups, features, no swap.
 
-use super::{Finding, HostUnderCheck};
+use super::{Finding, HostUnderCheck, Severity};
 use crate::host::facts::Feature;
 use crate::install::concern::KernelFeature;
-use crate::install::concerns;
 use crate::install::kubernetes::{SYSTEM, SystemVerdict, of_kernel};
+use crate::install::os::kernel;
 
 /// Controllers that the kubelet insists on.
 const CONTROLLERS: &[&str] = &["cpu", "cpuset", "memory", "pids"];
@@ -18,11 +18,13 @@ const CGROUP_2: (u32, u32) = (5, 8);
 const REFUSES_CGROUP_1: u32 = 35;
 
 pub(super) fn check(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
+    if look.is_node() {
+        version(look, findings);
+    }
+    features(look, findings);
     if !look.is_node() {
         return;
     }
-    version(look, findings);
-    features(look, findings);
     cgroups(look, findings);
     swap(look, findings);
 }
@@ -51,16 +53,31 @@ fn version(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
 }
 
 fn features(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
-    let wanted = concerns::on(look.cluster, look.host).flat_map(|concern| (concern.kernel)(look.cluster));
-    for KernelFeature { name: feature, module, because, instead } in wanted {
-        // A host that did not say is not accused.
-        if look.facts.features.get(feature) == Some(&Feature::Missing) {
-            let instead = instead.map(|setting| format!(", or {setting}")).unwrap_or_default();
-            findings.push(look.error(
+    let facts = look.facts;
+    for KernelFeature { name: feature, module, because, instead } in kernel::features(look.cluster, look.host) {
+        let instead = instead.map(|setting| format!(", or {setting}")).unwrap_or_default();
+        // modprobe loads these first.
+        let needs =
+            [("br_netfilter", "bridge"), ("ip_vs", "nf_conntrack"), ("vxlan", "udp_tunnel"), ("ipip", "tunnel4")];
+        let modules = needs.into_iter().filter(|(of, _)| *of == module).map(|(_, needed)| needed).chain([module]);
+        let blacklisted = modules.filter_map(|module| facts.blacklisted.get_key_value(module)).next();
+        match (facts.features.get(feature), blacklisted) {
+            (Some(Feature::Missing), _) => findings.push(look.error(
                 "kernel",
-                format!("the kernel {} has no {feature}, and {because}", look.facts.kernel),
-                format!("Install the distribution's full kernel, whose module {module} brings it{instead}."),
-            ));
+                format!("the kernel {} has no {feature}, and {because}", facts.kernel),
+                format!(
+                    "Install the module {module} from the installation media (kernel-modules-extra in the RHEL family, \
+                     linux-modules-extra on Ubuntu){instead}."
+                ),
+            )),
+            (Some(state), Some((module, file))) => {
+                let message = format!("{file} forbids loading the kernel module {module}, and {because}");
+                let hint = format!("Remove the lines for {module} from that file{instead}.");
+                // A module that is loaded works until the next reboot, and one that is built in always does.
+                let severity = if *state == Feature::Present { Severity::Warning } else { Severity::Error };
+                findings.push(look.finding("kernel", severity, message, hint));
+            }
+            (Some(_), None) | (None, _) => {}
         }
     }
 }

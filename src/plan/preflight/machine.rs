@@ -1,6 +1,7 @@
 //! What the host is: architecture, operating system, size.
 
 use super::{Finding, HostUnderCheck};
+use crate::cluster::SelinuxMode;
 
 /// Of a control plane's memory, as kubeadm asks for it.
 const CONTROL_PLANE_MIB: u64 = 1700;
@@ -45,11 +46,13 @@ fn system(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
             "Use a distribution with systemd, booted by it.",
         ));
     }
-    if facts.selinux.as_deref() == Some("Enforcing") && look.is_node() {
-        findings.push(look.warning(
+    let enforces = facts.selinux.as_deref() == Some("Enforcing") || facts.selinux_enforces_at_boot;
+    let stays = look.cluster.spec.system.selinux == SelinuxMode::Unchanged;
+    if enforces && stays && !facts.commands.is_empty() && !facts.commands.contains("restorecon") {
+        findings.push(look.error_if_new(
             "selinux",
-            "SELinux is enforcing, and kk installs no policy for containers",
-            "Set SELINUX=permissive in /etc/selinux/config, or install container-selinux on the host.",
+            "SELinux is enforcing, now or after a reboot, and kk cannot label its files without restorecon",
+            "Install policycoreutils from the installation media, or set spec.system.selinux to permissive.",
         ));
     }
 }

@@ -12,7 +12,9 @@ mod kernel;
 mod latency;
 mod machine;
 mod needs;
+mod platform;
 mod ports;
+mod security;
 mod space;
 #[cfg(test)]
 mod tests;
@@ -39,14 +41,17 @@ pub const CHECKS: &[(&str, &str)] = &[
     ("cluster", "the host is not a node of another cluster"),
     ("cni", "no foreign network plugin is configured"),
     ("commands", "the commands that kk and Kubernetes need are installed"),
+    ("cpu-level", "the CPU has the instructions that the network plugin needs"),
     ("cpus", "control planes have two processors"),
     ("disk", "the disks have space for the contents of the bundle"),
     ("endpoint", "the virtual address of the API is unused, and in the network of the control planes"),
     ("etcd", "there is no foreign etcd, and no data of one"),
     ("etcd-disk", "the disk of etcd's data folder is fast enough; only kk precheck measures it"),
     ("etcd-members", "a new etcd has an odd number of members"),
-    ("firewall", "no firewall of a host blocks connections between hosts"),
+    ("fapolicyd", "fapolicyd is not running"),
+    ("firewall", "no firewall that kk leaves unchanged may block connections between hosts"),
     ("folders", "data folders contain no foreign files, and have no links to foreign folders"),
+    ("glibc", "the C library is new enough for the bundle's containerd"),
     ("hostname", "the host can resolve its own name"),
     (
         "kernel",
@@ -54,13 +59,15 @@ pub const CHECKS: &[(&str, &str)] = &[
     ),
     ("machine-id", "every host has its own machine-id"),
     ("memory", "control planes have 1700 MiB of memory, workers 700 MiB"),
+    ("network", "after the installation: pods reach each other, a Service, DNS and the API server"),
     ("os", "the host runs Linux"),
     ("ports", "the needed ports are free"),
     ("route", "the host has a default route, or kk may add one to Services"),
     ("runtime", "no foreign container runtime is installed"),
     ("same-machine", "every host of the cluster file is a different machine"),
-    ("selinux", "SELinux is not enforcing"),
+    ("selinux", "where SELinux is enforcing, kk can label the files that it installs"),
     ("swap", "swap is off, or kk may turn it off, or the kubelet accepts it"),
+    ("sysctl", "no file of the host turns off a kernel parameter that pods need"),
     ("systemd", "the host runs systemd"),
 ];
 
@@ -155,6 +162,8 @@ pub fn check(cluster: &Cluster, facts: &BTreeMap<String, Facts>, needs: &Preflig
         }
         machine::check(look, &mut findings);
         kernel::check(look, &mut findings);
+        platform::check(look, &mut findings);
+        security::check(look, &mut findings);
         space::check(look, &mut findings);
         ports::check(look, &mut findings);
         existing::check(look, &mut findings);
@@ -250,6 +259,11 @@ impl HostUnderCheck<'_> {
 
     fn error(&self, check: &'static str, message: impl Into<String>, hint: impl Into<String>) -> Finding {
         self.finding(check, Severity::Error, message, hint)
+    }
+
+    /// Only a warning on a host that is a node already: it has worked so far.
+    fn error_if_new(&self, check: &'static str, message: impl Into<String>, hint: impl Into<String>) -> Finding {
+        self.finding(check, if self.facts.joined { Severity::Warning } else { Severity::Error }, message, hint)
     }
 
     fn warning(&self, check: &'static str, message: impl Into<String>, hint: impl Into<String>) -> Finding {

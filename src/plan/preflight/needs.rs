@@ -5,7 +5,10 @@ use std::collections::BTreeMap;
 use crate::bundle::Inventory;
 use crate::cluster::{Cluster, Host};
 use crate::install::concern::FilledBy;
+use crate::install::network::calico;
+use crate::install::sources::image_in;
 use crate::install::{concerns, os};
+use crate::oci::reference;
 use crate::plan::InstallExtent;
 
 /// An archive and what it becomes when it is unpacked, in sizes of the archive.
@@ -22,12 +25,20 @@ pub struct PreflightNeeds {
     pub bytes: BTreeMap<String, BTreeMap<String, u64>>,
     /// Host → the largest file that is uploaded there. One lies on its way at a time.
     pub largest: BTreeMap<String, u64>,
+    /// The version of containerd, unless it is the static build.
+    pub dynamic_containerd: Option<String>,
+    /// The version of Calico.
+    pub calico: Option<String>,
 }
 
 impl PreflightNeeds {
     /// Estimates, rather too much than too little. Where the architecture of a host is not declared, the larger counts.
     pub fn of(cluster: &Cluster, inventory: &Inventory) -> Self {
         let mut needs = Self { arches: inventory.arches.clone(), ..Self::default() };
+        let containerd = inventory.arches.iter().find_map(|arch| inventory.component("containerd", arch));
+        needs.dynamic_containerd =
+            containerd.filter(|one| !one.entry.path.contains("-static-")).map(|one| one.version.clone());
+        needs.calico = image_in(inventory, calico::NODE).and_then(|image| reference::split(image).1).map(str::to_owned);
         let registry: u64 = inventory.blobs.iter().map(|blob| blob.size).sum();
         for host in &cluster.spec.hosts {
             let mut folders: BTreeMap<String, u64> = BTreeMap::new();

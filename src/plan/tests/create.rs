@@ -26,7 +26,7 @@ pub fn outline(plan: &Plan) -> String {
 
 #[test]
 fn bare_hosts_get_everything() {
-    insta::assert_snapshot!(outline(&planned(|_| NodeState::Absent)), @"
+    insta::assert_snapshot!(outline(&planned(|_| NodeState::Absent)), @r"
     os: node1 node2 node3 node4 node5
     registry: node5
     push: operator after registry
@@ -46,6 +46,7 @@ fn bare_hosts_get_everything() {
     etcd-backup: node1 node2 node3 after etcd
     labels: node1 after join
     ready: node1 after endpoint, network
+    probe: operator after ready, dns
     ");
 }
 
@@ -143,7 +144,7 @@ fn standing_but_for(bare: &[&str]) -> Plan {
 
 #[test]
 fn a_control_plane_with_etcd_joins_those_that_stand() {
-    insta::assert_snapshot!(outline(&standing_but_for(&["node3"])), @"
+    insta::assert_snapshot!(outline(&standing_but_for(&["node3"])), @r"
     os: node1 node2 node3 node4 node5
     registry: node5
     push: operator after registry
@@ -166,6 +167,7 @@ fn a_control_plane_with_etcd_joins_those_that_stand() {
     etcd-backup: node1 node2 node3 after etcd, etcd-follow
     labels: node1 after join
     ready: node1 after endpoint, network
+    probe: operator after ready, dns
     ");
 }
 

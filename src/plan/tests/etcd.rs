@@ -43,7 +43,7 @@ fn a_snapshot_is_one_step_on_one_host() {
 
 #[test]
 fn api_servers_stop_first_and_start_last() {
-    insta::assert_snapshot!(render(&restoration()), @"
+    insta::assert_snapshot!(render(&restoration()), @r"
     Plan for cluster sample: 8 stages, 21 steps on 4 hosts
 
     1. Upload the snapshot and verify it [snapshot]
@@ -96,6 +96,7 @@ fn api_servers_stop_first_and_start_last() {
            - Wait until 4 kubelets have reported
          Wait for the cluster [nodes/ready]
            - Wait until 4 nodes are ready
+           - Wait until kube-proxy runs on every node
            - Wait until flannel runs on every node
            - Wait until CoreDNS runs
     ");

@@ -54,10 +54,11 @@ fn nodes_leave_docker_one_after_the_other() {
     let plan = with_inputs(&with(ContainerManager::Containerd), |inputs| {
         migrate(inputs, NodesToMigrate::Workers, Duration::from_secs(60), false).unwrap()
     });
-    insta::assert_snapshot!(outline(&plan), @"
+    insta::assert_snapshot!(outline(&plan), @r"
     drain-node4: node1
     node-node4: node4 after drain-node4
     back-node4: node1 after node-node4
     ready: node1 after back-node4
+    probe: operator after ready
     ");
 }

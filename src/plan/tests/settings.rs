@@ -12,11 +12,14 @@ use super::live::made_from;
 use super::{NodeState, cluster, found, with_keys};
 use crate::cluster::{Cluster, ClusterFile, ClusterSpec, CustomScript, Implied, RegistryKind};
 use crate::host::Part;
+use crate::host::facts;
+use crate::install::HostFindings;
 use crate::install::addons;
 use crate::install::certs::{KeyStore, Keys};
 use crate::install::concerns::{self, unsupported};
 use crate::install::fields::{ClusterField, FieldChange};
 use crate::install::kubernetes::running_settings::LiveCluster;
+use crate::install::os::firewall::HostFirewall;
 use crate::install::refused::refused;
 use crate::install::release::{HelmHome, Release, Tools};
 use crate::install::scripts::PreparedScript;
@@ -69,7 +72,7 @@ fn planned(cluster: &Cluster, keys: &Kept, live: Option<&LiveCluster>) -> Result
     let keys = Keys::prepare(cluster, keys).unwrap();
     with_keys(
         cluster,
-        |_| found(node),
+        |_| HostFindings { firewall: HostFirewall::of(cluster, &facts::parse("ufw=enabled")), ..found(node) },
         live,
         &keys,
         |inputs| {

@@ -98,6 +98,7 @@ pub fn hop(hop: &UpgradeHop) -> Result<Plan, InstallError> {
         .stage("balancers", "Wait for the load balancers of workers")
         .on(&lead.name, (!workers.is_empty()).then(|| kubernetes::upgrade::balancers_settled(&workers)));
     stages.stage("ready", "Wait for the cluster").on(&lead.name, [nodes::ready(inputs)?]);
+    create::probe(&mut stages, inputs, &[]);
     Ok(stages.plan(cluster))
 }
 

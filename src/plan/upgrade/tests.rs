@@ -43,7 +43,7 @@ fn images_are_placed_before_anything_is_disturbed() {
 
 #[test]
 fn control_planes_go_one_by_one_and_workers_in_batches() {
-    insta::assert_snapshot!(outline(&planned(1).1), @"
+    insta::assert_snapshot!(outline(&planned(1).1), @r"
     etcd: node1 node2 node3
     control-plane-node1: node1 after etcd
     drain-node1: node1 after control-plane-node1
@@ -72,6 +72,7 @@ fn control_planes_go_one_by_one_and_workers_in_batches() {
     endpoint: node1 node2 node3 node4 node5 after dns
     balancers: node1 after endpoint
     ready: node1 after balancers
+    probe: operator after ready
     ");
     let both = outline(&planned(2).1);
     assert!(both.contains("node-node4-node5: node4 node5 after drain-node4-node5\n"), "{both}");

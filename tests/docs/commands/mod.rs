@@ -30,6 +30,7 @@ const KK: &[(&str, Run)] = &[
     ("kk create cluster -a kubekey-artifact.tar.gz", Run::Test("export/this_machine.rs")),
     ("kk artifact export -m manifest.yaml -f cluster.yaml -o kubekey-artifact.tar.gz", Run::Test("export/carried.rs")),
     ("kk manifest find-images -m manifest.yaml -f cluster.yaml --write", Run::Test("export/find_images.rs")),
+    ("kk artifact check-pins", Run::Test("export/pins.rs")),
     ("kk manifest find-images charts/shop deploy", Run::Test("export/find_images.rs")),
     ("kk artifact verify -a kubekey-artifact.tar.gz", Run::Here),
     ("kk artifact inspect -a kubekey-artifact.tar.gz", Run::Here),

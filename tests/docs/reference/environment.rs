@@ -27,6 +27,11 @@ const VARIABLES: &[(&str, &str, &str)] = &[
         "Language of texts on the terminal: `zh` for Chinese, `en` for English. JSON output is always English. Default: Chinese if `LC_ALL`, `LC_MESSAGES` or `LANG` asks for it in UTF-8, else English. The Linux console has no Chinese characters, so English is the default there.",
     ),
     ("KKLOCALIP", "kk", "The same as `--address` of `kk create cluster` without a cluster file, as with KubeKey."),
+    (
+        "KKZONE",
+        "kk",
+        "`cn`: download what `kk` pins [through public mirrors in China](../guide/export.md#mirrors-and-proxies).",
+    ),
     ("KK_MIRROR", "kk", "The same as `--mirror` of `kk artifact export`: rules, separated by spaces or commas."),
     (
         "KK_OUTPUT",

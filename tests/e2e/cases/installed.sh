@@ -58,7 +58,7 @@ deliver() {
 }
 
 need_packages rpm
-[[ ${KK_E2E_RELEASE:-} ]] || "$checkout/scripts/release" build --arch "$arch" --output "$release"
+[[ ${KK_E2E_RELEASE:-} ]] || "$checkout/scripts/release" build --skip-pins --arch "$arch" --output "$release"
 connected_world
 manifest_addons='' write_manifest "$kubernetes_release"
 sed -i "s/^  components:\$/&\n    kk: {version: v$(sed -n 's/^version = "\(.*\)"$/\1/p' "$checkout/Cargo.toml")}/" "$manifest"

@@ -64,6 +64,20 @@ eventually() {
     ok "$what ($((SECONDS - started)) s)"
 }
 
+# run_scenarios FUNCTION…: KK_STAGES names some of them.
+run_scenarios() {
+    local scenario started
+    for scenario; do
+        if [[ ${KK_STAGES:-} && ",$KK_STAGES," != *",$scenario,"* ]]; then
+            skip "$scenario is not in KK_STAGES"
+            continue
+        fi
+        started=$SECONDS
+        "$scenario"
+        ok "${scenario//_/ } ($((SECONDS - started)) s)"
+    done
+}
+
 # says FILE PATTERN…: the file has a line for every one of the extended regular expressions.
 says() {
     local file=$1 pattern

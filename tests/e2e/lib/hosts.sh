@@ -66,7 +66,7 @@ bare() {
         done
         systemctl --failed --no-legend --plain | sed "s/^/failed /"
         for file in /etc/kubernetes /etc/kubekey /etc/cni /etc/containerd /etc/etcd /etc/ssl/etcd /etc/registry \
-            /etc/crictl.yaml /etc/modules-load.d/kk.conf /etc/sysctl.d/99-kk.conf /opt/cni /var/lib/cni /var/lib/kk \
+            /etc/crictl.yaml /etc/modules-load.d/kk.conf /etc/sysctl.d/??-kk.conf /opt/cni /var/lib/cni /var/lib/kk \
             /run/containerd /run/flannel /run/calico /var/lib/calico /var/log/calico /var/log/pods /var/log/containers ~root/.kube /etc/systemd/system/*kube* /etc/systemd/system/kk-* \
             /etc/systemd/system/*/kube* /etc/systemd/system/*etcd* /etc/systemd/system/*/etcd* /var/lib/etcd.before-restore-* \
             /etc/cri-docker /usr/local/libexec/cri-docker /var/lib/cri-dockerd /run/cri-dockerd.sock /run/docker.sock; do

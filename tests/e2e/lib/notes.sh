@@ -101,20 +101,6 @@ need_notes_cluster() {
     need_cluster
 }
 
-# run_scenarios FUNCTION…: KK_STAGES names some of them.
-run_scenarios() {
-    local scenario started
-    for scenario; do
-        if [[ ${KK_STAGES:-} && ",$KK_STAGES," != *",$scenario,"* ]]; then
-            skip "$scenario is not in KK_STAGES"
-            continue
-        fi
-        started=$SECONDS
-        "$scenario"
-        ok "${scenario//_/ } ($((SECONDS - started)) s)"
-    done
-}
-
 # The first version has no backup. The migration of the second deletes all rows and fails, twice, and people write in between.
 second_attempt_has_its_own_backup() {
     notes plain 1 "$no_backup"

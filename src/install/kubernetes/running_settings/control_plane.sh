@@ -24,13 +24,14 @@ kk_command() {
 }
 
 # The process of each pod was started with the command of its manifest, and the API server is ready. Prints the processes.
+# 75 is a check's status for no answer.
 kk_run() {
   for kk_pod in $kk_pods; do
     kk_pid=$(pgrep -n -f "^$kk_pod( |$)") || return 1
     [ "$(kk_command "$kk_manifests/$kk_pod.yaml")" = "$(tr '\0' '\n' <"/proc/$kk_pid/cmdline")" ] || return 1
     echo "$kk_pid"
   done
-  $kk_kubectl get --raw /readyz >/dev/null 2>&1
+  $kk_kubectl get --raw /readyz >/dev/null 2>&1 || return 75
 }
 
 # The same processes are seen for ten seconds: one that ends over a setting does so within the first ones.
@@ -60,7 +61,7 @@ kk_place() {
 
 kk_check() {
   [ ! -e "$kk_before" ] || return 1
-  kk_make
+  kk_make || return 75
   for kk_pod in $kk_pods; do cmp -s "$kk_made/$kk_pod.yaml" "$kk_manifests/$kk_pod.yaml" || return 1; done
   kk_run >/dev/null
 }

@@ -193,17 +193,20 @@ fn of_addon(name: &str) -> String {
 }
 
 /// What addons consist of besides programs and images: the file that says how each is installed, and its chart.
-pub(super) fn of_addons(addons: &[(String, Preset)], mistakes: &mut Vec<String>) -> Vec<CarriedFile> {
+pub(super) fn of_addons(source: &ManifestSource, mistakes: &mut Vec<String>) -> Vec<CarriedFile> {
     let mut carried = Vec::new();
-    for (name, Preset { chart, .. }) in addons {
+    for (name, Preset { chart, .. }) in &source.addons {
+        let replaced = preset::replaced_images(name, &source.manifest.spec.addon_images);
+        let rewrite =
+            |text: &str| replaced.iter().fold(text.to_owned(), |text, (old, new)| text.replace(old, new)).into_bytes();
         let origin = match chart.repo.is_empty() {
-            true => own_chart(chart),
+            true => own_chart(chart, rewrite),
             false => Ok(FileOrigin::published(&chart.repo)),
         };
         match (preset::text(name).map_err(|error| error.to_string()), origin) {
             (Ok(text), Ok(origin)) => {
                 let what = CarriedKind::File { name: of_addon(name) };
-                carried.push(CarriedFile { what, origin: FileOrigin::Own(text.as_bytes().to_vec()), checksum: None });
+                carried.push(CarriedFile { what, origin: FileOrigin::Own(rewrite(text)), checksum: None });
                 let what = CarriedKind::Chart { name: chart.name.clone(), version: chart.version.clone() };
                 carried.push(CarriedFile { what, origin, checksum: None });
             }
@@ -213,8 +216,10 @@ pub(super) fn of_addons(addons: &[(String, Preset)], mistakes: &mut Vec<String>)
     carried
 }
 
-fn own_chart(chart: &PresetChart) -> Result<FileOrigin, String> {
-    let files = preset::chart(&chart.name).ok_or_else(|| format!("kk has no chart {}", chart.name))?;
+fn own_chart(chart: &PresetChart, rewrite: impl Fn(&str) -> Vec<u8>) -> Result<FileOrigin, String> {
+    let mut files = preset::chart(&chart.name).ok_or_else(|| format!("kk has no chart {}", chart.name))?;
+    let values = files.get("values.yaml").map(|values| rewrite(&String::from_utf8_lossy(values)));
+    files.extend(values.as_deref().map(|values| ("values.yaml".to_owned(), values)));
     folder::archive(&chart.name, files).map(FileOrigin::Own).map_err(|error| format!("chart {}: {error}", chart.name))
 }
 

@@ -42,9 +42,14 @@ impl ManifestSource {
             None => manifest::read(&document).map_err(faulty)?,
         };
         let folder = path.parent().unwrap_or(Path::new("")).to_owned();
-        let addons = preset::with_needs(manifest.spec.addons.iter().map(String::as_str)).map_err(|error| {
+        let mut addons = preset::with_needs(manifest.spec.addons.iter().map(String::as_str)).map_err(|error| {
             JobError::new(Kind::File, format!("the manifest {} names an unknown addon", path.display())).because(error)
         })?;
+        for (name, addon) in &mut addons {
+            for (old, new) in preset::replaced_images(name, &manifest.spec.addon_images) {
+                addon.images.iter_mut().filter(|image| **image == old).for_each(|image| image.clone_from(&new));
+            }
+        }
         Ok(Self { manifest, text, folder, addons, application })
     }
 }

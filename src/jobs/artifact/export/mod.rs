@@ -8,7 +8,7 @@
 //!    [`bill_of_materials`].
 //! 5. [`pack`] writes the bundle, and [`records`] keeps the release for `kk sites`.
 //!
-//! [`lock`], [`forecast`] (`--dry-run`) and [`find_images`] go a part of this way.
+//! [`lock`], [`forecast`] (`--dry-run`), [`pins`] and [`find_images`] go a part of this way.
 
 mod additions;
 mod assemble;
@@ -28,6 +28,7 @@ mod own_helm;
 mod own_program;
 mod own_program_fit;
 mod pack;
+pub mod pins;
 mod prepare;
 mod progress;
 mod records;

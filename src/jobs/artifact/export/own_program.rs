@@ -51,6 +51,7 @@ pub(super) fn components(
                 url: NAME.to_owned(),
                 file_name: NAME.to_owned(),
                 checksum_url: None,
+                digest: None,
             },
             None => match catalog.locate(NAME, version, arch) {
                 Ok(location) => Location { file_name: NAME.to_owned(), ..location },
@@ -75,9 +76,11 @@ const MANIFEST: &str = "application/vnd.oci.image.manifest.v1+json";
 const CONFIG: &str = "application/vnd.oci.image.config.v1+json";
 const LAYER: &str = "application/vnd.oci.image.layer.v1.tar";
 
-/// Makes it where an addon runs it, of the programs that the bundle carries. The same programs make the same image.
+/// Makes the image of the programs that the bundle carries. The same programs make the same image.
 pub(super) fn add_image(assembled: &mut Assembled, wanted: &WantedContent) -> Result<(), JobError> {
-    let Some(reference) = &wanted.own_image else { return Ok(()) };
+    if wanted.own_images.is_empty() {
+        return Ok(());
+    }
     let (mut manifests, mut platforms) = (Vec::new(), Vec::new());
     for arch in &wanted.arches {
         let layer = layer(assembled, program(assembled, wanted, arch)?)?;
@@ -102,7 +105,8 @@ pub(super) fn add_image(assembled: &mut Assembled, wanted: &WantedContent) -> Re
     }
     let index = json!({ "schemaVersion": 2, "mediaType": INDEX, "manifests": manifests });
     let digest = digest_of(&document(assembled, &index, INDEX)?)?;
-    assembled.inventory.images.push(Image::new(reference, digest, INDEX, platforms));
+    let images = wanted.own_images.iter().map(|reference| Image::new(reference, digest, INDEX, platforms.clone()));
+    assembled.inventory.images.extend(images);
     Ok(())
 }
 

@@ -90,8 +90,7 @@ impl PreparedExport {
         let (interrupt, events) = (Interrupt::watch(), events.clone());
         let catalog = read_catalog(inputs)?;
         let wanted = WantedContent::of(&source, &catalog, &inputs.executables, &events)?;
-        let mirrors = MirrorRules::parse(inputs.mirrors.iter().map(String::as_str))
-            .map_err(|error| JobError::new(Kind::Usage, error.to_string()))?;
+        let mirrors = mirror_rules(&inputs.mirrors, &catalog, &events)?;
         let registries = Registries::new(&source.manifest, &source.folder, mirrors.clone(), &events)?;
         let client = DownloadClient::new(mirrors, Retry::default()).map_err(network)?;
         let cache = open_cache(inputs, output, &interrupt, &events).await?;
@@ -133,6 +132,7 @@ impl PreparedExport {
     pub async fn resolve_all(&self, wanted: &WantedContent, lock: Option<&Lock>) -> Result<Resolution, JobError> {
         // Indexes of chart repositories are long, and let go when all is resolved.
         let charts = Charts::default();
+        let own = self.source.addons.iter().filter(|(_, addon)| addon.chart.repo.is_empty());
         let resolver = Resolver {
             client: &self.client,
             registries: &self.registries,
@@ -140,6 +140,7 @@ impl PreparedExport {
             previous: lock,
             lock_path: &self.lock_path,
             charts: &charts,
+            of_addons: &own.flat_map(|(_, addon)| addon.images.clone()).collect::<Vec<_>>(),
             folder: &self.source.folder,
             base: self.base.as_ref(),
             concurrency: self.concurrency,
@@ -222,6 +223,22 @@ pub(super) fn read_catalog(inputs: &ExportInputs) -> Result<Catalog, JobError> {
         JobError::new(Kind::File, format!("the catalog {} cannot be read", path.display())).because(error)
     })?;
     Catalog::parse(&text).map_err(wrong(format!("the catalog {} cannot be used", path.display())))
+}
+
+/// The user's rules, and below them those of the zone that `KKZONE` names.
+fn mirror_rules(own: &[String], catalog: &Catalog, events: &Events) -> Result<MirrorRules, JobError> {
+    let parse = |texts: &[String]| {
+        MirrorRules::parse(texts.iter().map(String::as_str))
+            .map_err(|error| JobError::new(Kind::Usage, error.to_string()))
+    };
+    let Some((zone, rules)) = std::env::var("KKZONE").ok().and_then(|zone| catalog.zones.get_key_value(&zone)) else {
+        return parse(own);
+    };
+    let message = format!(
+        "KKZONE={zone}: downloading through public mirrors. What has no digest in the catalog or in the lock is taken as they serve it."
+    );
+    events.emit(Event::Note { message });
+    Ok(parse(own)?.over(parse(rules)?))
 }
 
 /// The folder in which downloads are kept, and the record of what was exported.

@@ -14,8 +14,7 @@ use super::files::{CarriedFile, CarriedKind, FileLocation, FileOrigin, LocatedFi
 use super::one_line;
 use super::registries::Registries;
 use super::unavailable::{ExportFinding, report};
-use super::wanted::WantedComponent;
-use super::wanted::WantedContent;
+use super::wanted::{WantedComponent, WantedContent, override_line};
 use crate::catalog::find_checksum;
 use crate::chart::folder;
 use crate::digest::Digest;
@@ -79,6 +78,8 @@ pub(super) struct Resolver<'a> {
     pub previous: Option<&'a Lock>,
     pub lock_path: &'a Path,
     pub charts: &'a Charts,
+    /// The images that `spec.addonImages` can replace.
+    pub of_addons: &'a [String],
     /// Paths in the manifest are relative to this.
     pub folder: &'a Path,
     /// What it holds is not asked for.
@@ -146,10 +147,12 @@ impl Resolver<'_> {
             });
         }
         let named = |error: crate::fetch::FetchError| {
-            ExportFinding::of_server(&format!("{} {} for {}", wanted.name, wanted.version, wanted.arch), &error)
+            let finding =
+                ExportFinding::of_server(&format!("{} {} for {}", wanted.name, wanted.version, wanted.arch), &error);
+            if error.is_absent() { finding.overridden_by(&override_line(&wanted.name)) } else { finding }
         };
         let (probe, checksum) = tokio::join!(self.client.probe(&wanted.location.url), self.checksum(wanted));
-        let (probe, sha256) = (probe.map_err(named)?, checksum?);
+        let (probe, sha256) = (probe.map_err(named)?, self.trusted(wanted, checksum?)?);
         if let (None, Some(url)) = (sha256, &wanted.location.checksum_url) {
             let message = format!(
                 "{} {} for {} has no checksum file at {url}: the digest of the download is taken.",
@@ -160,6 +163,22 @@ impl Resolver<'_> {
         let source = if sha256.is_some() { ChecksumSource::Upstream } else { ChecksumSource::Downloaded };
         let expected = Expected { sha256, size: None };
         Ok(ResolvedComponent { wanted: wanted.clone(), expected, estimate: probe.size, source, locked: false })
+    }
+
+    /// The catalog's digest decides. Only a mirror that the user has named may serve another build.
+    fn trusted(&self, wanted: &WantedComponent, served: Option<Digest>) -> LocatedFile<Option<Digest>> {
+        let (Some(known), Some(served)) = (wanted.location.digest, served) else {
+            return Ok(served.or(wanted.location.digest));
+        };
+        let WantedComponent { name, version, arch, .. } = wanted;
+        let message =
+            format!("{name} {version} for {arch} is not the published build: its digest is {served}, not {known}.");
+        match self.client.mirrors().is_users_choice(&wanted.location.url) {
+            _ if known == served => {}
+            true => self.events.emit(Event::Warning { message }),
+            false => return Err(ExportFinding::told(message)),
+        }
+        Ok(Some(served))
     }
 
     /// The published digest. `None` where the catalog names no checksum file, or the project published none.

@@ -43,6 +43,11 @@ impl ExportFinding {
         Self { hint: Some(GONE), ..Self::from(why) }
     }
 
+    /// Names the line of the manifest that chooses another version.
+    pub fn overridden_by(self, line: &str) -> Self {
+        Self { why: format!("{}. For another version, write {line}", self.why), shared: false, ..self }
+    }
+
     /// What a registry did not give.
     pub fn of_registry(what: &str, error: &RegistryError) -> Self {
         let hint = match error {

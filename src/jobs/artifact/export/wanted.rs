@@ -13,8 +13,8 @@ use crate::event::{Event, Events};
 use crate::jobs::{JobError, Kind};
 use crate::manifest::{ManifestSpec, Signatures};
 use crate::oci::Platform;
-use crate::preset;
 use crate::version::{TooOld, too_old};
+use crate::{preset, probe};
 
 /// A component for one architecture.
 #[derive(Clone, Debug)]
@@ -48,8 +48,8 @@ pub(super) struct WantedContent {
     pub signatures: Option<Signatures>,
     /// Images that have another name too, by which nodes ask for them.
     pub originals: Vec<(String, String)>,
-    /// The name of the image that is made of `kk` itself; `None` where no addon runs it.
-    pub own_image: Option<String>,
+    /// The names of the image that is made of `kk` itself: for addons that run it, and for the probe of a cluster.
+    pub own_images: BTreeSet<String>,
     /// What the releases of Kubernetes among the components ask for.
     pub kubernetes: Vec<KubernetesNeeds>,
 }
@@ -64,7 +64,7 @@ impl WantedContent {
             images: Vec::new(),
             signatures: None,
             originals: Vec::new(),
-            own_image: None,
+            own_images: BTreeSet::new(),
             kubernetes: Vec::new(),
         }
     }
@@ -84,7 +84,7 @@ impl WantedContent {
         let versions = versions(source, catalog, events, &mut mistakes);
         let components = components(versions, &arches, catalog, executables, events, &mut mistakes);
         let images = images::of(source, &platforms, &mut mistakes);
-        let mut own = files::of_addons(&source.addons, &mut mistakes);
+        let mut own = files::of_addons(source, &mut mistakes);
         if let Some(file) = &source.application {
             own.push(files::of_application(file)?);
             let doubts = files::unknown_places(source, file).into_iter();
@@ -95,14 +95,17 @@ impl WantedContent {
             return Err(JobError::new(Kind::File, "the manifest has entries that cannot be exported").details(mistakes));
         }
         let kubernetes = releases(&components, catalog, events);
-        let own_image = images::of_addons(source).find(|image| preset::is_own_image(image)).cloned();
+        let has = |name: &str| components.iter().any(|component| component.name == name);
+        let probe = (has("kubeadm") && has(own_program::NAME)).then(|| probe::IMAGE.to_owned());
+        let own_images =
+            images::of_addons(source).filter(|image| preset::is_own_image(image)).cloned().chain(probe).collect();
         let originals = originals(&images, catalog);
         let doubts = without_images(&kubernetes, &images, &originals).into_iter().chain(outdated(&components));
         for message in doubts.chain(own_program_fit::warnings(&components)) {
             events.emit(Event::Warning { message });
         }
         let signatures = spec.signatures.clone();
-        Ok(Self { arches, components, carried, images, signatures, originals, own_image, kubernetes })
+        Ok(Self { arches, components, carried, images, signatures, originals, own_images, kubernetes })
     }
 }
 
@@ -251,7 +254,18 @@ fn versions(
     versions
 }
 
-fn components(
+/// The line of a manifest that sets a component's version.
+pub(super) fn override_line(component: &str) -> String {
+    match component {
+        "kubeadm" | "kubelet" | "kubectl" | "k3s" => "spec.kubernetesDistributions: [{version: VERSION}]".to_owned(),
+        "containerd" | "docker" => {
+            format!("spec.components.containerRuntimes: [{{type: {component}, version: VERSION}}]")
+        }
+        _ => format!("spec.components.{component}: {{version: VERSION}}"),
+    }
+}
+
+pub(super) fn components(
     versions: Vec<(String, String)>,
     arches: &[String],
     catalog: &Catalog,

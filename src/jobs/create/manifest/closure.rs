@@ -149,7 +149,7 @@ mod tests {
 
     #[test]
     fn one_version_is_a_whole_manifest() {
-        insta::assert_snapshot!(manifest(|options| options.registry = Some("docker registry".into())).unwrap(), @"
+        insta::assert_snapshot!(manifest(|options| options.registry = Some("docker registry".into())).unwrap(), @r"
         # The contents of a bundle for Kubernetes v1.35.4.
         # `kk artifact export -m FILE` packs them into one file.
         # Add your own images at the end of the list; charts and files have their own lists.
@@ -171,7 +171,7 @@ mod tests {
             kk: {version: v0.1.0}
             docker-registry: {version: v3.1.2}
             containerRuntimes:
-              - {type: containerd, version: v2.2.9}
+              - {type: containerd, version: v2.3.6}
           images:
             # Kubernetes v1.35.4
             - registry.k8s.io/kube-apiserver:v1.35.4
@@ -185,7 +185,7 @@ mod tests {
             - ghcr.io/flannel-io/flannel:v0.28.4
             - ghcr.io/flannel-io/flannel-cni-plugin:v1.9.1-flannel1
             # internalLoadbalancer: haproxy
-            - docker.io/library/haproxy:2.6.12
+            - docker.io/library/haproxy:3.2.26
         ");
     }
 
@@ -193,7 +193,7 @@ mod tests {
     fn an_upgrade_path_has_the_images_of_each_step() {
         let path = ["v1.33.13", "v1.34.4", "v1.35.4", "v1.36.3"].map(str::to_owned).to_vec();
         let text = manifest(|options| options.kubernetes = path).unwrap();
-        insta::assert_snapshot!(images(&text).join("\n"), @"
+        insta::assert_snapshot!(images(&text).join("\n"), @r"
         registry.k8s.io/kube-apiserver:v1.33.13
         registry.k8s.io/kube-controller-manager:v1.33.13
         registry.k8s.io/kube-scheduler:v1.33.13
@@ -223,7 +223,7 @@ mod tests {
         registry.k8s.io/coredns/coredns:v1.14.2
         ghcr.io/flannel-io/flannel:v0.28.4
         ghcr.io/flannel-io/flannel-cni-plugin:v1.9.1-flannel1
-        docker.io/library/haproxy:2.6.12
+        docker.io/library/haproxy:3.2.26
         ");
         let source = crate::yaml::parse("manifest.yaml", text.as_bytes()).unwrap();
         let read = crate::manifest::read(&source).unwrap();
@@ -243,7 +243,7 @@ mod tests {
             "kk knows no registry \"zot\""
         );
         let harbor = manifest(|options| options.registry = Some("harbor".into())).unwrap();
-        for part in ["harbor: {version: v2.15.2}", "docker-compose: ", "{type: docker, version: 26.1.5}"] {
+        for part in ["harbor: {version: v2.15.2}", "docker-compose: ", "{type: docker, version: 26.1.4}"] {
             assert!(harbor.contains(part), "{harbor}");
         }
         let bare = manifest(|options| options.network = "none".into()).unwrap();

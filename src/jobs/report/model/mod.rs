@@ -18,6 +18,7 @@ use crate::install::node_info::NodeVersions;
 use crate::jobs::site::Delivery;
 use crate::plan::expiry::Expiry;
 use crate::plan::status::ClusterStatus;
+use crate::plan::status::UnknownCheck;
 use crate::quantity;
 use crate::run::history::PastRun;
 
@@ -70,6 +71,8 @@ pub struct AcceptanceReport {
     pub delivery: Option<DeliveredBundle>,
     pub hosts: Vec<HostGroup>,
     pub checks: Vec<ConcernChecks>,
+    /// Checks without a result.
+    pub unknown: Vec<UnknownCheck>,
     /// Those that end first come first.
     pub certificates: Vec<ReportedCertificate>,
     pub runs: Runs,
@@ -95,6 +98,7 @@ pub fn report(cluster: &Cluster, found: &ReportSources) -> AcceptanceReport {
         delivery: found.delivery.as_ref().map(|delivery| delivery::delivered(delivery, receipt, inventory)),
         hosts: hosts::groups(cluster, &found.status, &found.facts, &found.nodes),
         checks,
+        unknown: found.status.unknown.clone(),
         certificates: certificates::certificates(&found.expiry),
         runs: runs::runs(&found.runs, found.journal),
         differences: drift.into_iter().next(),

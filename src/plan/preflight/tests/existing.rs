@@ -92,7 +92,6 @@ fn what_others_installed() {
     Error: worker: k3s is installed there [cluster]
     Error: worker: Docker runs there (/lib/systemd/system/docker.service), but kk did not install it [runtime]
     Error: worker: containerd runs there (/lib/systemd/system/containerd.service), but kk did not install it [runtime]
-    Warning: store: firewalld is on, and may block connections between the hosts [firewall]
     ");
     insta::assert_snapshot!(found(|_, facts| {
         let master = on(facts, "master");

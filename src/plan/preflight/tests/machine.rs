@@ -17,10 +17,10 @@ fn machines() {
     Error: master: the cluster file says arch: arm64, but the host is amd64 [arch]
     Error: master: a control plane needs 1700 MiB of memory, and the host has 1699 MiB [memory]
     Error: worker: the host is arm64, but the bundle is for amd64 [arch]
+    Error: worker: SELinux is enforcing, now or after a reboot, and kk cannot label its files without restorecon [selinux]
     Error: worker: a worker needs 700 MiB of memory, and the host has 512 MiB [memory]
     Error: store: the host (Debian GNU/Linux 12 (bookworm)) does not run systemd, which starts all that kk installs [systemd]
     Warning: master: a control plane should have 2 processors, and the host has 1 [cpus]
-    Warning: worker: SELinux is enforcing, and kk installs no policy for containers [selinux]
     ");
 }
 
@@ -72,7 +72,7 @@ fn a_kernel_without_calicos_tunnel_and_the_setting_that_does_without() {
     let [finding] = &findings[..] else { panic!("{findings:?}") };
     insta::assert_snapshot!(format!("{finding}\n{}", finding.hint.as_deref().unwrap()), @r"
     worker: the kernel 6.1.0-26-amd64 has no ipip, and Calico uses it unless network.calico.ipipMode is Never [kernel]
-    Install the distribution's full kernel, whose module ipip brings it, or set network.calico.ipipMode to Never and network.calico.vxlanMode to Always.
+    Install the module ipip from the installation media (kernel-modules-extra in the RHEL family, linux-modules-extra on Ubuntu), or set network.calico.ipipMode to Never and network.calico.vxlanMode to Always.
     ");
 }
 
@@ -174,7 +174,7 @@ fn commands_and_their_packages() {
     let mut facts = cluster.spec.hosts.iter().map(|host| (host.name.clone(), healthy(host))).collect();
     lacking(&mut cluster, &mut facts);
     let hint = check(&cluster, &facts, &needs())[0].hint.clone().unwrap();
-    insta::assert_snapshot!(hint, @"Install conntrack iproute2 mount tar (Debian, Ubuntu) or conntrack-tools iproute tar util-linux (Red Hat and its derivatives) on the host.");
+    insta::assert_snapshot!(hint, @"Install conntrack iproute2 mount tar (Debian, Ubuntu) or conntrack-tools iproute tar util-linux (Red Hat and its derivatives) from the installation media: kk cannot unpack the bundle's packages yet.");
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Every check on hosts that are as they should be but for one thing.
 
 mod existing;
+mod hardened;
 mod machine;
 
 use std::collections::BTreeMap;
@@ -78,7 +79,7 @@ fn needs() -> PreflightNeeds {
         ("store".to_string(), BTreeMap::from([("/mnt/registry".to_string(), 4 * GIB)])),
     ]);
     let largest = BTreeMap::from([("worker".to_string(), 100 << 20)]);
-    PreflightNeeds { arches: vec!["amd64".into()], bytes, largest }
+    PreflightNeeds { arches: vec!["amd64".into()], bytes, largest, ..PreflightNeeds::default() }
 }
 
 /// What is found when these changes are made to the cluster file and to healthy hosts.
@@ -129,8 +130,11 @@ fn every_finding_is_of_a_check_in_the_table() {
         include_str!("../kernel.rs"),
         include_str!("../latency.rs"),
         include_str!("../machine.rs"),
+        include_str!("../platform.rs"),
         include_str!("../ports.rs"),
+        include_str!("../security.rs"),
         include_str!("../space.rs"),
+        include_str!("../../../install/network/mod.rs"),
     ]
     .concat();
     for name in names {

@@ -48,7 +48,14 @@ impl Resolver<'_> {
                 "{name} is an image of this machine: podman save {name} -o FILE.tar, and write {{name: {name}, localPath: \
                  FILE.tar}}"
             ))),
-            Err(error) => Err(ExportFinding::of_registry(&name, &error)),
+            Err(error) => Err(match self.of_addons.contains(&name) && error.is_not_found() {
+                true => ExportFinding::of_registry(&name, &error).overridden_by(&format!(
+                    "spec.addonImages: [{}/{}:TAG]",
+                    reference.host(),
+                    reference.repository()
+                )),
+                false => ExportFinding::of_registry(&name, &error),
+            }),
         }
     }
 

@@ -1,0 +1,36 @@
+//! The probe of a cluster as a step of a run.
+
+use super::error::StepFailure;
+use super::executor::Executor;
+use super::skipped_hosts::SkippedHosts;
+use crate::event::Event;
+use crate::image::error::few;
+use crate::kube;
+use crate::probe::ClusterProbe;
+
+pub(super) const TITLE: &str = "Check that pods reach each other, a Service, DNS and the API server";
+
+impl Executor {
+    pub(super) async fn probe(
+        &self,
+        step: &str,
+        probe: &ClusterProbe,
+        left_out: &SkippedHosts,
+    ) -> Result<(), StepFailure> {
+        let outcomes = kube::probe::run(probe, &self.machines, |node| left_out.holds(node)).await;
+        let Some((check, lines)) = outcomes.first_failure() else {
+            for (reason, nodes) in outcomes.unknown() {
+                let message = format!("The pod network was not checked on {}: {reason}", few(&nodes));
+                self.events.emit(Event::Note { message });
+            }
+            return Ok(());
+        };
+        if probe.ignored {
+            lines.into_iter().for_each(|message| self.events.emit(Event::Warning { message }));
+            return Ok(());
+        }
+        let mut failure = StepFailure::new(None, step, TITLE, lines.join("\n"));
+        failure.hints.push(probe.hint(check));
+        Err(failure)
+    }
+}
