@@ -234,7 +234,7 @@ impl Application {
         let writer = Shared::new(blocking(move || Writer::new(create()?, &recipient, &header)).await?);
         for part in parts {
             let (data, _) = self.shells(part, ledger, false).await?;
-            let send = data.command(&self.kubectl, commands(part).0, false);
+            let send = data.download(&self.kubectl, commands(part).0);
             let report = self.run_in_pods(&send, None, Box::new(writer.clone()), LEAST_LIMIT).await;
             self.close([data]).await;
             let (report, writer) = (report?, writer.clone());

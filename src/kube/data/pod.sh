@@ -17,6 +17,9 @@ kk_count() {
 kk_send() { { "$@" </dev/null; kk_report sender $?; } | kk_count sent; }
 kk_receive() { kk_count received | { "$@" >/dev/null; kk_status=$?; kk_report receiver $kk_status; [ $kk_status != 0 ] || cat >/dev/null; }; }
 
+# See download.sh.
+kk_linger() { kk_report end 0; cat >/dev/null; }
+
 # kk_write FILE KIB: stores its input, if that much space is free.
 kk_write() {
   kk_kib=$(kk_free)

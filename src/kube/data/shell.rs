@@ -51,11 +51,17 @@ impl Shell {
         self.script(kubectl, &quote_all(command), input)
     }
 
+    /// The same for a command whose output must arrive completely.
+    pub fn download(&self, kubectl: &Kubectl, command: Vec<String>) -> String {
+        let exec = self.script(kubectl, &format!("{}; kk_linger", quote_all(command)), true);
+        format!("{}kk_download {exec}", include_str!("download.sh"))
+    }
+
     /// The same for a pipeline to another shell. Within one pod, the data does not pass through the API server.
     pub fn pipe(&self, kubectl: &Kubectl, sender: Vec<String>, other: &Self, receiver: Vec<String>) -> String {
         match self == other {
             true => self.script(kubectl, &format!("{} | {}", quote_all(sender), quote_all(receiver)), false),
-            false => format!("{} | {}", self.command(kubectl, sender, false), other.command(kubectl, receiver, true)),
+            false => format!("{} | {}", self.download(kubectl, sender), other.command(kubectl, receiver, true)),
         }
     }
 }
