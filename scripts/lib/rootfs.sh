@@ -39,7 +39,10 @@ add_packages() {
     {
         apt_of "${suite:-bookworm}" -o "Dir::State::status=$root/var/lib/dpkg/status" -o "Dir::Cache::archives=$archives" \
             --download-only --no-install-recommends -y install "$@" &&
-            chroot "$root" sh -c 'DEBIAN_FRONTEND=noninteractive dpkg --force-unsafe-io --install /var/cache/apt/added/*.deb'
+            # dpkg does not order them: each pass installs what the one before has met the pre-dependencies of.
+            chroot "$root" sh -c 'for pass in 1 2 3; do
+                DEBIAN_FRONTEND=noninteractive dpkg --force-unsafe-io --skip-same-version --install /var/cache/apt/added/*.deb && exec dpkg --configure -a
+            done; exit 1'
     } >>"$(log_file packages)" 2>&1 || die "$* cannot be installed: see $(log_file packages)"
     rm -rf "$archives" "$root"/var/log/* "$root"/var/lib/dpkg/*-old "${root:?}"/dev/*
 }
