@@ -71,7 +71,7 @@ messages:
   "a pod pulled its image, and reached a pod on {peer}, a Service, DNS and the API server": "Pod 已拉取镜像，并能访问 {peer} 上的 Pod、Service、DNS 和 API server"
   "the API server cannot reach the kubelet on {node}: {error}": "API server 无法访问 {node} 上的 kubelet：{error}"
   "{node} cannot pull from the registry: {error}": "{node} 无法从镜像仓库拉取镜像：{error}"
-  "Check that pods reach each other, a Service, DNS and the API server": "检查 Pod 之间以及到 Service、DNS 和 API server 的连通性"
+  "Check the pod network": 检查 Pod 网络
   "The pod network was not checked on {}: {reason}": "{} 上的 Pod 网络未检查：{reason}"
   # application
   "a second document; a file of answers has one": 有第二个 YAML 文档；保存答案的文件只能有一个

@@ -113,14 +113,14 @@ pub struct Outcomes(pub BTreeMap<String, Outcome>);
 
 impl Outcomes {
     /// The earliest check that failed, with a line for each node on which it did. Later checks fail because of it.
-    pub fn first_failure(&self) -> Option<(Check, Vec<String>)> {
+    pub fn first_failure(&self) -> Option<(Check, BTreeMap<&str, String>)> {
         let check = |outcome: &Outcome| match outcome {
             Outcome::Failed { check, .. } => Some(*check),
             Outcome::Passed { .. } | Outcome::Unknown(_) => None,
         };
         let first = self.0.values().filter_map(check).min()?;
         let failed = self.0.iter().filter(|(_, outcome)| check(outcome) == Some(first));
-        Some((first, failed.map(|(node, outcome)| outcome.describe(node)).collect()))
+        Some((first, failed.map(|(node, outcome)| (node.as_str(), outcome.describe(node))).collect()))
     }
 
     /// Reason → the nodes that were not checked for it.
@@ -174,7 +174,7 @@ mod tests {
             ("node4".into(), Outcome::Unknown("the node is not ready".into())),
         ]));
         let line = "a pod on node2 cannot reach a pod on node3: timed out".to_owned();
-        assert_eq!(outcomes.first_failure(), Some((Check::Pod, vec![line])));
+        assert_eq!(outcomes.first_failure(), Some((Check::Pod, [("node2", line)].into())));
         assert_eq!(outcomes.unknown(), [("the node is not ready", vec!["node4".to_owned()])].into());
     }
 }

@@ -8,7 +8,7 @@ use crate::image::error::few;
 use crate::kube;
 use crate::probe::ClusterProbe;
 
-pub(super) const TITLE: &str = "Check that pods reach each other, a Service, DNS and the API server";
+pub(super) const TITLE: &str = "Check the pod network";
 
 impl Executor {
     pub(super) async fn probe(
@@ -26,10 +26,11 @@ impl Executor {
             return Ok(());
         };
         if probe.ignored {
-            lines.into_iter().for_each(|message| self.events.emit(Event::Warning { message }));
+            lines.into_values().for_each(|message| self.events.emit(Event::Warning { message }));
             return Ok(());
         }
-        let mut failure = StepFailure::new(None, step, TITLE, lines.join("\n"));
+        let node = lines.keys().next().copied();
+        let mut failure = StepFailure::new(node, step, TITLE, Vec::from_iter(lines.into_values()).join("\n"));
         failure.hints.push(probe.hint(check));
         Err(failure)
     }
