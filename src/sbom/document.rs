@@ -9,8 +9,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::{Value, json};
 
 use super::image::{ImagePackages, stack};
-use super::purl;
+use super::package::Family;
 use super::scan::Scans;
+use super::{coverage, modules, purl};
 use crate::bundle::Inventory;
 use crate::bundle::inventory::Entry;
 use crate::catalog::Catalog;
@@ -20,6 +21,9 @@ use crate::printable;
 
 /// The reference of the bundle itself.
 const BUNDLE: &str = "bundle";
+
+/// For each package type, only this many unread files of an image are named.
+const MOST_UNREAD: usize = 20;
 
 /// What lies in a bundle, and, where its layers were read, what lies in its images.
 ///
@@ -33,6 +37,12 @@ pub fn document(inventory: &Inventory, scans: Option<&Scans>) -> Result<Vec<u8>,
     bill.add_all(&inventory);
     let dependencies: Vec<Value> =
         bill.holds.iter().map(|(one, held)| json!({"ref": one, "dependsOn": held})).collect();
+    let mut properties = vec![property("kk:packages", if scans.is_some() { "read" } else { "not asked for" })];
+    if scans.is_some() {
+        let records = |component: &Value| 1 + component["properties"].as_array().map_or(0, Vec::len);
+        properties.push(property(coverage::TYPES, &Family::ALL.map(Family::purl_type).join(" ")));
+        properties.push(property(coverage::RECORDS, &bill.components.values().map(records).sum::<usize>().to_string()));
+    }
     let document = json!({
         "$schema": "http://cyclonedx.org/schema/bom-1.6.schema.json",
         "bomFormat": "CycloneDX",
@@ -42,7 +52,7 @@ pub fn document(inventory: &Inventory, scans: Option<&Scans>) -> Result<Vec<u8>,
         "metadata": {
             "tools": {"components": [{"type": "application", "name": "kk", "version": env!("CARGO_PKG_VERSION")}]},
             "component": {"type": "platform", "bom-ref": BUNDLE, "name": inventory.name},
-            "properties": [property("kk:packages", if scans.is_some() { "read" } else { "not asked for" })],
+            "properties": properties,
         },
         "components": bill.components.into_values().collect::<Vec<Value>>(),
         "dependencies": dependencies,
@@ -86,7 +96,7 @@ impl BillLists<'_> {
             if let Some(license) = license {
                 value["licenses"] = json!([{"license": {"id": license}}]);
             }
-            self.add(BUNDLE, &format!("entry:{}", one.entry.path), value);
+            self.add_entry(&one.entry, &one.name, &one.version, value);
         }
         for one in &inventory.charts {
             let mut value = downloaded(&one.entry, "application", &one.name, &one.version, &one.source);
@@ -101,13 +111,28 @@ impl BillLists<'_> {
                 property("kk:kind", "packages of an operating system"),
                 property("kk:system", &one.id),
             ]);
-            self.add(BUNDLE, &format!("entry:{}", one.entry.path), value);
+            self.add_entry(&one.entry, "", "", value);
         }
         for one in &inventory.files {
             let value = downloaded(&one.entry, "file", &one.entry.path, "", "");
-            self.add(BUNDLE, &format!("entry:{}", one.entry.path), value);
+            self.add_entry(&one.entry, "", "", value);
         }
         inventory.images.iter().for_each(|image| self.add_image(image));
+    }
+
+    /// Adds a file of the bundle with its packages. `name` and `version` are those of a component.
+    fn add_entry(&mut self, entry: &Entry, name: &str, version: &str, value: Value) {
+        let reference = format!("entry:{}", entry.path);
+        self.add(BUNDLE, &reference, value);
+        if let Some(mut installed) =
+            self.installed(&[entry.sha256]).filter(|_| coverage::may_have_packages(&entry.path))
+        {
+            if name == "k3s" {
+                installed.add_unread(Some(Family::Golang), name, "this archive is not unpacked");
+            }
+            modules::fill_versions(&mut installed.packages, name, version);
+            self.add_installed(&reference, &installed);
+        }
     }
 
     fn add_image(&mut self, image: &Image) {
@@ -128,19 +153,16 @@ impl BillLists<'_> {
         });
         self.add(BUNDLE, &reference, value);
         for platform in &image.platforms {
-            self.add_platform(&reference, repository, platform);
+            self.add_platform(&reference, repository, tag, platform);
         }
     }
 
-    fn add_platform(&mut self, image: &str, repository: &str, platform: &ImagePlatform) {
+    fn add_platform(&mut self, image: &str, repository: &str, tag: &str, platform: &ImagePlatform) {
         let reference = format!("manifest:{}", platform.manifest);
-        let mut properties = vec![property("kk:platform", &platform.platform)];
-        // An image that has two names is described once.
-        let installed = if self.components.contains_key(&reference) { None } else { self.installed(platform) };
-        if let Some(installed) = &installed {
-            properties
-                .extend(installed.unread.iter().map(|why| property("kk:packages:unread", &printable::message(why))));
-        }
+        let properties = vec![property("kk:platform", &platform.platform)];
+        // The first blob is the config. An image that has two names is described once.
+        let layers = platform.blobs.get(1..).unwrap_or_default();
+        let installed = if self.components.contains_key(&reference) { None } else { self.installed(layers) };
         let arch = platform.platform.split('/').nth(1).unwrap_or_default();
         let value = json!({
             "type": "container",
@@ -151,24 +173,27 @@ impl BillLists<'_> {
             "properties": properties,
         });
         self.add(image, &reference, value);
-        if let Some(installed) = installed {
+        if let Some(mut installed) = installed {
+            modules::fill_versions(&mut installed.packages, repository, tag);
             self.add_installed(&reference, &installed);
         }
     }
 
-    /// What the platform's layers say together; nothing where layers were not asked for.
-    fn installed(&self, platform: &ImagePlatform) -> Option<ImagePackages> {
+    /// Stacks the scans of these layers. Returns `None` if packages were not asked for.
+    fn installed(&self, layers: &[Digest]) -> Option<ImagePackages> {
         let scans = self.scans?;
-        // The first blob is the config.
-        let layers = platform.blobs.iter().skip(1);
-        let read = layers.clone().filter_map(|digest| Some((digest.to_string(), scans.get(digest)?)));
-        let mut installed = stack(read);
-        let missing = layers.filter(|digest| !scans.contains_key(digest));
-        installed.unread.extend(missing.map(|digest| format!("{digest}: it is not in this bundle")));
+        let mut installed = stack(layers.iter().filter_map(|digest| Some((digest.to_string(), scans.get(digest)?))));
+        for digest in layers.iter().filter(|digest| !scans.contains_key(digest)) {
+            installed.add_unread(None, &digest.to_string(), "it is not in this bundle");
+        }
         Some(installed)
     }
 
     fn add_installed(&mut self, platform: &str, installed: &ImagePackages) {
+        if let Some(holder) = self.components.get_mut(platform) {
+            let own = holder["properties"].as_array().cloned().unwrap_or_default();
+            holder["properties"] = own.into_iter().chain(coverage_of(installed)).collect();
+        }
         // An image may say anything of itself, and others print what a bill of materials says.
         let shown = |text: &str| printable::value(text);
         if let Some(release) = &installed.release {
@@ -183,12 +208,18 @@ impl BillLists<'_> {
         }
         for package in &installed.packages {
             let purl = purl::of_package(package, installed.release.as_ref());
+            if purl.is_empty() {
+                continue;
+            }
             let mut value = json!({
                 "type": "library",
                 "name": shown(&package.name),
                 "version": shown(&package.version),
                 "purl": purl,
             });
+            if let (true, Value::Object(fields)) = (package.version.is_empty(), &mut value) {
+                fields.shift_remove("version");
+            }
             if !package.group.is_empty() {
                 value["group"] = shown(&package.group).into();
             }
@@ -207,6 +238,25 @@ impl BillLists<'_> {
         self.components.entry(reference.to_owned()).or_insert(value);
         self.holds.entry(holder.to_owned()).or_default().insert(reference.to_owned());
     }
+}
+
+fn coverage_of(installed: &ImagePackages) -> Vec<Value> {
+    let cataloged: Vec<&str> = installed.cataloged().map(Family::purl_type).collect();
+    let mut properties = vec![property(coverage::CATALOGED, &cataloged.join(" "))];
+    for family in [None].into_iter().chain(Family::ALL.map(Some)) {
+        let prefix = family.map(|family| format!("[{}] ", family.purl_type())).unwrap_or_default();
+        let unread = installed.unread.iter().filter(|one| one.family == family).take(MOST_UNREAD);
+        properties.extend(
+            unread.map(|one| property(coverage::UNREAD, &printable::message(&format!("{prefix}{}", one.reason)))),
+        );
+    }
+    for (path, namespaces) in &installed.unidentified {
+        let namespaces: Vec<String> = namespaces.iter().map(|one| printable::value(one)).collect();
+        properties
+            .push(property(coverage::UNIDENTIFIED, &format!("{}: {}", namespaces.join(" "), printable::value(path))));
+    }
+    properties.extend(installed.other_types.iter().map(|kind| property(coverage::OTHER, &printable::value(kind))));
+    properties
 }
 
 /// A thing that is an entry of the bundle.
@@ -232,7 +282,7 @@ fn downloaded(entry: &Entry, kind: &str, name: &str, version: &str, source: &str
 mod tests {
     use super::*;
     use crate::sbom::layer::{LayerFile, LayerScan};
-    use crate::sbom::package::{Family, Package};
+    use crate::sbom::package::Package;
 
     #[test]
     fn what_images_say_of_themselves_can_be_printed() {

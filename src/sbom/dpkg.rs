@@ -27,9 +27,10 @@ pub fn read(source: impl BufRead) -> Result<Vec<Package>, DatabaseError> {
             b"package" => package.name = text(value),
             b"version" => package.version = text(value),
             b"architecture" => package.arch = text(value),
-            // "glibc (2.36-9)": the version stands there only where it is another.
-            b"source" => package.source = text(value).split(' ').next().unwrap_or_default().to_owned(),
-            b"status" => installed = text(value).split(' ').nth(2) == Some("installed"),
+            // "glibc (2.36-9)": the version is given only if it differs from that of the binary package.
+            b"source" => package.source = text(value).replace([' ', ')'], "").replace('(', "@"),
+            // A package that is only unpacked or half configured has its files on disk.
+            b"status" => installed = !matches!(text(value).split(' ').nth(2), Some("not-installed" | "config-files")),
             _ => {}
         }
         Ok::<(), DatabaseError>(())
@@ -61,7 +62,8 @@ Version: 1.0
         let packages = read(STATUS.as_bytes()).unwrap();
         let [libc] = packages.as_slice() else { panic!("{packages:?}") };
         assert_eq!((libc.name.as_str(), libc.version.as_str()), ("libc6", "2.36-9+deb12u10"));
-        assert_eq!((libc.arch.as_str(), libc.source.as_str()), ("amd64", "glibc"));
+        assert_eq!((libc.arch.as_str(), libc.source.as_str()), ("amd64", "glibc@2.36-8"));
+        assert_eq!(read(STATUS.replace("config-files", "unpacked").as_bytes()).unwrap().len(), 2);
     }
 
     #[test]
@@ -72,7 +74,7 @@ Version: 1.0
 
     #[test]
     fn what_makes_no_sense_gives_no_packages() {
-        for bytes in [&b""[..], b"\n\n\n", b"Package", b"Package: x", b"\xff\xfe: \0", b": \n:"] {
+        for bytes in [&b""[..], b"\n\n\n", b"Package", b"\xff\xfe: \0", b": \n:"] {
             assert_eq!(read(bytes).unwrap(), []);
         }
     }

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::layer::{LayerFile, LayerScan};
-use super::package::Package;
+use super::layer::{LayerFile, LayerScan, REVISION};
+use super::package::{Family, Package};
 use super::release::OsRelease;
 
 /// What is installed in an image of one platform.
@@ -12,36 +12,78 @@ pub struct ImagePackages {
     pub release: Option<OsRelease>,
     /// Sorted, each once.
     pub packages: Vec<Package>,
-    /// What was not read, and why; sorted.
-    pub unread: Vec<String>,
+    /// What was not read, and why.
+    pub unread: BTreeSet<Unread>,
+    /// Namespaces of Java classes that belong to no listed package, by path of their archive.
+    pub unidentified: BTreeMap<String, BTreeSet<String>>,
+    /// Package types that are present but not cataloged.
+    pub other_types: BTreeSet<String>,
 }
 
-/// Stacks layers, the lowest first; each with a word for it.
+/// A file or a layer whose packages may be missing.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Unread {
+    /// `None`: packages of any type.
+    pub family: Option<Family>,
+    /// `path: reason`
+    pub reason: String,
+}
+
+impl ImagePackages {
+    /// Returns the types whose packages are all listed.
+    pub fn cataloged(&self) -> impl Iterator<Item = Family> {
+        Family::ALL
+            .into_iter()
+            .filter(|family| self.unread.iter().all(|one| one.family.is_some_and(|own| own != *family)))
+    }
+
+    pub(super) fn add_unread(&mut self, family: Option<Family>, place: &str, reason: &str) {
+        self.unread.insert(Unread { family, reason: format!("{place}: {reason}") });
+    }
+}
+
+/// Stacks named layers, the lowest first.
 pub fn stack<'a>(layers: impl Iterator<Item = (String, &'a LayerScan)>) -> ImagePackages {
     let mut found: BTreeMap<&str, &LayerFile> = BTreeMap::new();
-    let mut unread = BTreeSet::new();
+    let mut out = ImagePackages::default();
     for (name, layer) in layers {
         found.retain(|path, _| !covers(layer, path));
         found.extend(layer.found.iter().map(|(path, found)| (path.as_str(), found)));
-        unread.extend(layer.unread.as_ref().map(|why| format!("{name}: {why}")));
+        let outdated = (layer.revision != REVISION).then_some("another version of kk scanned it");
+        if let Some(reason) = layer.unread.as_deref().or(outdated) {
+            out.add_unread(None, &name, reason);
+        }
     }
-    let mut out = ImagePackages::default();
     let mut packages = BTreeSet::new();
     for (path, found) in found {
         match found {
-            // The first of them, which is the one in etc, is the one that programs read.
+            // etc/os-release sorts first, and takes precedence.
             LayerFile::Release(release) => {
                 out.release.get_or_insert_with(|| release.clone());
             }
             LayerFile::Packages(list) => packages.extend(list.iter().cloned()),
-            LayerFile::Unread(why) => {
-                unread.insert(format!("{path}: {why}"));
+            LayerFile::Findings(findings) => {
+                packages.extend(findings.packages.iter().cloned());
+                if let Some(reason) = &findings.unread {
+                    out.add_unread(Some(findings.family), path, reason);
+                }
+                if !findings.unidentified.is_empty() {
+                    out.unidentified.insert(path.to_owned(), findings.unidentified.clone());
+                }
             }
+            LayerFile::Other(kind) => drop(out.other_types.insert(kind.clone())),
+            LayerFile::Unread(reason) => out.add_unread(None, path, reason),
             LayerFile::Nothing => {}
         }
     }
+    // Slimmed images keep the files of their distribution and drop its database.
+    let family = out.release.as_ref().and_then(|release| super::release::family_of(&release.id));
+    if family.is_some_and(|family| {
+        packages.iter().all(|one| one.family != family) && out.cataloged().any(|own| own == family)
+    }) {
+        out.add_unread(family, "os-release", "the image has no package database");
+    }
     out.packages = packages.into_iter().collect();
-    out.unread = unread.into_iter().collect();
     out
 }
 
@@ -55,7 +97,6 @@ fn covers(layer: &LayerScan, path: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::super::package::Family;
     use super::*;
 
     fn layer(found: &[(&str, &str)]) -> LayerScan {

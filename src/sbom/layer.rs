@@ -1,4 +1,4 @@
-//! What one layer of an image says of installed packages, whatever lies below and above it.
+//! Scans one image layer, or one file of a bundle, for packages.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
@@ -7,9 +7,12 @@ use std::io::{self, BufRead, BufReader, Read, Write};
 use serde::{Deserialize, Serialize};
 
 use super::archive::{self, TarEntry, TarEntryKind};
-use super::package::{DatabaseError, Package};
+use super::package::{DatabaseError, Family, Findings, Package};
 use super::release::OsRelease;
-use super::{apk, dpkg, java, release, rpm, scripts};
+use super::{apk, dpkg, go, java, release, rpm, scripts, zip};
+
+/// Raised whenever a scan finds more than before. Results of other revisions do not count as complete.
+pub const REVISION: u32 = 4;
 
 /// No layer is decompressed further than this many bytes.
 pub const LARGEST_LAYER: u64 = 64 << 30;
@@ -46,13 +49,27 @@ enum KnownPath {
     Java,
     Python,
     Node,
-    /// Of a kind that is not read.
-    Unread(&'static str),
+    /// Has packages of this type in a format that is not supported.
+    Unread(Family, &'static str),
+    /// Shows that there are packages of a type that `kk` does not catalog.
+    Other(&'static str),
 }
 
-const BERKELEY: KnownPath = KnownPath::Unread("a database of rpm in Berkeley DB's format, which is not read");
-const NDB: KnownPath = KnownPath::Unread("a database of rpm in the format ndb, which is not read");
-const JOURNAL: KnownPath = KnownPath::Unread("a journal of rpm's database, whose changes are not read");
+const BERKELEY: KnownPath =
+    KnownPath::Unread(Family::Rpm, "a database of rpm in Berkeley DB's format, which is not read");
+const NDB: KnownPath = KnownPath::Unread(Family::Rpm, "a database of rpm in the format ndb, which is not read");
+const JOURNAL: KnownPath = KnownPath::Unread(Family::Rpm, "a journal of rpm's database, whose changes are not read");
+
+/// Files that are known by the end of their path.
+const SUFFIXES: [(&str, KnownPath); 7] = [
+    (".egg", KnownPath::Unread(Family::Pypi, "zipped eggs are not read")),
+    (".asar", KnownPath::Unread(Family::Npm, "asar archives are not read")),
+    (".gemspec", KnownPath::Other("gem")),
+    (".deps.json", KnownPath::Other("nuget")),
+    ("/composer/installed.json", KnownPath::Other("composer")),
+    ("/conda-meta/history", KnownPath::Other("conda")),
+    ("/Meta/package.rds", KnownPath::Other("cran")),
+];
 
 /// Files that matter. New releases of Alpine and of rpm's distributions have theirs below usr.
 const PLACES: [(&str, KnownPath); 15] = [
@@ -83,6 +100,7 @@ fn place(path: &str) -> Option<KnownPath> {
     let listed = PLACES.iter().find(|(own, _)| *own == path).map(|(_, place)| *place);
     let has = |place: KnownPath, is: fn(&str) -> bool| is(path).then_some(place);
     listed
+        .or_else(|| SUFFIXES.iter().find(|(suffix, _)| path.ends_with(suffix)).map(|(_, place)| *place))
         .or_else(|| has(KnownPath::Java, java::is_archive))
         .or_else(|| has(KnownPath::Python, scripts::is_python))
         .or_else(|| has(KnownPath::Node, scripts::is_node))
@@ -101,16 +119,23 @@ pub enum LayerFile {
     Release(OsRelease),
     /// Sorted.
     Packages(Vec<Package>),
-    /// Why it was not read.
+    /// Packages of one type, with possible gaps.
+    Findings(Findings),
+    /// Shows that there are packages of this type, which `kk` does not catalog.
+    Other(String),
+    /// Why it was not read. It may have packages of any type.
     Unread(String),
     /// A file that says nothing, and hides one of a lower layer.
     Nothing,
 }
 
 /// What a layer says. Follows from its bytes alone.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct LayerScan {
+    /// See [`REVISION`]. Earlier releases of `kk` did not record it.
+    #[serde(default)]
+    pub revision: u32,
     /// Paths at and below which nothing of lower layers is left.
     pub hidden: BTreeSet<String>,
     /// Folders in which nothing of lower layers is left.
@@ -121,18 +146,85 @@ pub struct LayerScan {
     pub unread: Option<String>,
 }
 
-/// Reads a layer of this media type to its end.
+impl Default for LayerScan {
+    fn default() -> Self {
+        Self {
+            revision: REVISION,
+            hidden: BTreeSet::new(),
+            emptied: BTreeSet::new(),
+            found: BTreeMap::new(),
+            unread: None,
+        }
+    }
+}
+
+/// Scans a layer of this media type.
 pub fn scan(layer: impl Read, media_type: &str) -> LayerScan {
     let mut gathering = Gathering::default();
-    let result = decompressed(layer, media_type).and_then(|tar| {
-        archive::walk(BoundedReader { source: tar, left: LARGEST_LAYER }, &mut |entry, content| {
-            gathering.entry(entry, content)
-        })
-        .map_err(|error| error.to_string())
-    });
-    let mut scan = gathering.scan;
-    scan.unread = result.err().or(scan.unread);
-    scan
+    let result = decompressed(layer, media_type)
+        .and_then(|tar| walk(tar, &mut |entry, content| gathering.entry(entry, content)));
+    gathering.finish(result)
+}
+
+/// Scans a file of a bundle: a binary, a Java archive, or a tar archive of them. The content alone decides which.
+pub fn scan_file(file: impl Read) -> LayerScan {
+    let mut gathering = Gathering::default();
+    let result = gather_file(file, &mut gathering);
+    gathering.finish(result)
+}
+
+fn gather_file(file: impl Read, gathering: &mut Gathering) -> Result<(), String> {
+    let (head, file) = peek(file, 4).map_err(|error| error.to_string())?;
+    let media_type = match head.as_slice() {
+        [0x1f, 0x8b, ..] => ".layer.gzip",
+        [0x28, 0xb5, 0x2f, 0xfd] => ".layer.zstd",
+        _ => ".layer.tar",
+    };
+    let (head, file) = peek(decompressed(file, media_type)?, 512).map_err(|error| error.to_string())?;
+    let mut visit = |entry: &TarEntry, content: &mut dyn BufRead| match peek(content, 512) {
+        Ok((head, content)) => match packed(&entry.path, &head) {
+            Some(found) => gathering.put(&entry.path, found),
+            None => gathering.entry(entry, &mut BufReader::new(content)),
+        },
+        Err(error) => gathering.put(&entry.path, LayerFile::Unread(error.to_string())),
+    };
+    if is_tar(&head) {
+        return walk(file, &mut visit);
+    }
+    let content = BoundedReader { source: file, left: LARGEST_LAYER };
+    visit(&TarEntry { path: ".".into(), kind: TarEntryKind::File }, &mut BufReader::new(content));
+    Ok(())
+}
+
+fn is_tar(head: &[u8]) -> bool {
+    head.get(257..262) == Some(b"ustar")
+}
+
+/// Recognizes what a file of a bundle has for later installation and what is not unpacked here, such as the images of Harbor.
+fn packed(path: &str, head: &[u8]) -> Option<LayerFile> {
+    const COMPRESSED: [&[u8]; 5] = [b"\x1f\x8b", b"\x28\xb5\x2f\xfd", b"\xfd7zXZ", b"BZh", b"7z\xbc\xaf"];
+    let host_package = |family| Some(LayerFile::Findings(Findings::failed(family, &"packages for hosts are not read")));
+    let is_archive = path == "." || path.contains(".tar") || path.ends_with(".tgz") || path.contains("blobs/");
+    if head.starts_with(b"!<arch>\ndebian") {
+        host_package(Family::Deb)
+    } else if head.starts_with(b"\xed\xab\xee\xdb") {
+        host_package(Family::Rpm)
+    } else if is_tar(head) || is_archive && COMPRESSED.iter().any(|magic| head.starts_with(magic)) {
+        Some(LayerFile::Unread("this archive is not unpacked".into()))
+    } else {
+        None
+    }
+}
+
+/// Returns the first bytes of a stream, and the whole stream.
+fn peek<R: Read>(mut source: R, count: u64) -> io::Result<(Vec<u8>, impl Read + use<R>)> {
+    let mut head = Vec::new();
+    source.by_ref().take(count).read_to_end(&mut head)?;
+    Ok((head.clone(), io::Cursor::new(head).chain(source)))
+}
+
+fn walk(tar: impl Read, visit: &mut dyn FnMut(&TarEntry, &mut dyn BufRead)) -> Result<(), String> {
+    archive::walk(BoundedReader { source: tar, left: LARGEST_LAYER }, visit).map_err(|error| error.to_string())
 }
 
 /// Layers name their compression at the end of their media type (image specification, layer.md; Docker's schema 2).
@@ -177,6 +269,11 @@ struct Gathering {
 }
 
 impl Gathering {
+    fn finish(mut self, result: Result<(), String>) -> LayerScan {
+        self.scan.unread = result.err().or(self.scan.unread);
+        self.scan
+    }
+
     fn entry(&mut self, entry: &TarEntry, content: &mut dyn BufRead) {
         let (folder, name) = entry.path.rsplit_once('/').unwrap_or(("", &entry.path));
         if name == OPAQUE {
@@ -195,8 +292,10 @@ impl Gathering {
         match (place(&entry.path), &entry.kind) {
             (_, TarEntryKind::Folder) => {}
             (Some(place), TarEntryKind::File) => {
-                let found =
-                    read(place, &entry.path, content).unwrap_or_else(|error| LayerFile::Unread(error.to_string()));
+                let found = read(place, &entry.path, content).unwrap_or_else(|error| match place.family() {
+                    Some(family) => LayerFile::Findings(Findings::failed(family, &error)),
+                    None => LayerFile::Unread(error.to_string()),
+                });
                 self.put(&entry.path, found);
             }
             (Some(_), TarEntryKind::HardLink(target)) => {
@@ -208,16 +307,27 @@ impl Gathering {
             }
             // A symbolic link points to another of the places, or to nothing that would be looked for.
             (Some(_), TarEntryKind::Other) => self.put(&entry.path, LayerFile::Nothing),
-            (None, _) => {
-                if matters_below(&entry.path) {
-                    self.hide(entry.path.clone());
+            (None, kind) => {
+                let found = match kind {
+                    TarEntryKind::File => by_content(&entry.path, content),
+                    TarEntryKind::HardLink(target) => self.scan.found.get(target).cloned(),
+                    _ => None,
+                };
+                match found {
+                    Some(found) => self.put(&entry.path, found),
+                    None if matters_below(&entry.path) => self.hide(entry.path.clone()),
+                    None => {}
                 }
             }
         }
     }
 
     fn put(&mut self, path: &str, found: LayerFile) {
-        self.grow(1 + if let LayerFile::Packages(list) = &found { list.len() } else { 0 });
+        self.grow(match &found {
+            LayerFile::Packages(list) => 1 + list.len(),
+            LayerFile::Findings(findings) => 1 + findings.packages.len() + findings.unidentified.len(),
+            _ => 1,
+        });
         if self.weight <= HEAVIEST {
             self.scan.found.insert(path.to_owned(), found);
         }
@@ -238,6 +348,33 @@ impl Gathering {
     }
 }
 
+impl KnownPath {
+    fn family(self) -> Option<Family> {
+        match self {
+            Self::Dpkg | Self::DpkgNote => Some(Family::Deb),
+            Self::Apk => Some(Family::Apk),
+            Self::Rpm => Some(Family::Rpm),
+            Self::Java => Some(Family::Maven),
+            Self::Python => Some(Family::Pypi),
+            Self::Node => Some(Family::Npm),
+            Self::Unread(family, _) => Some(family),
+            Self::Release | Self::Other(_) => None,
+        }
+    }
+}
+
+/// Reads Go binaries, and Java archives under any name.
+fn by_content(path: &str, content: &mut dyn BufRead) -> Option<LayerFile> {
+    // A read error also ends the walk, which reports it.
+    let (magic, mut content) = peek(content, 4).ok()?;
+    let findings = match magic.as_slice() {
+        go::ELF_MAGIC => go::read(&mut content)?,
+        zip::MAGIC => Some(java::read(path, &mut content)).filter(|found| *found != Findings::new(Family::Maven))?,
+        _ => return None,
+    };
+    Some(LayerFile::Findings(findings))
+}
+
 fn read(place: KnownPath, path: &str, content: &mut dyn BufRead) -> Result<LayerFile, DatabaseError> {
     let large = || content_too_large(LARGEST_DATABASE);
     Ok(match place {
@@ -256,11 +393,12 @@ fn read(place: KnownPath, path: &str, content: &mut dyn BufRead) -> Result<Layer
             file.flush()?;
             if content.limit() == 0 { large() } else { LayerFile::Packages(rpm::read(&file as &File)?) }
         }
-        KnownPath::Java => LayerFile::Packages(java::read(path, content)?),
+        KnownPath::Java => LayerFile::Findings(java::read(path, content)),
         KnownPath::Python => LayerFile::Packages(scripts::read_python(content)?),
-        KnownPath::Node => LayerFile::Packages(scripts::read_node(content)?),
-        KnownPath::Unread(_) if content.fill_buf()?.is_empty() => LayerFile::Nothing,
-        KnownPath::Unread(why) => LayerFile::Unread(why.into()),
+        KnownPath::Node => LayerFile::Packages(scripts::read_node(path, content)?),
+        KnownPath::Other(kind) => LayerFile::Other(kind.into()),
+        KnownPath::Unread(..) if content.fill_buf()?.is_empty() => LayerFile::Nothing,
+        KnownPath::Unread(family, why) => LayerFile::Findings(Findings::failed(family, &why)),
     })
 }
 

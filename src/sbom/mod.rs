@@ -1,33 +1,39 @@
-//! What is inside what is carried: a bill of materials of a bundle, with the packages inside its images.
+//! The SBOM of a bundle, with the packages inside its images and binaries.
 //!
-//! - [`layer`]: what one layer of an image has to say, from its bytes alone; [`archive`] walks its tar.
-//! - [`dpkg`], [`apk`], [`rpm`]: databases of installed packages; [`release`]: the operating system's name.
-//! - [`java`], [`scripts`]: packages of programming languages, which no database lists.
-//! - [`image`]: layers upon each other, as a runtime stacks them. [`scan`]: many layers at once, each once.
-//! - [`document`]: all of it as CycloneDX; [`purl`]: names that scanners know packages by.
+//! - [`layer`]: scans one image layer or one file of a bundle; [`archive`] walks a tar, [`zip`] a ZIP archive.
+//! - [`dpkg`], [`apk`], [`rpm`]: package databases; [`release`]: the name of the operating system.
+//! - [`go`], [`java`], [`scripts`]: language packages; [`modules`]: the Go modules of the platform's components.
+//! - [`image`]: stacks layers as a runtime does. [`scan`]: scans many layers in parallel, with a cache.
+//! - [`document`]: writes CycloneDX; [`coverage`]: what it says about its own gaps; [`purl`]: package URLs.
 //!
-//! Layers are hostile: sizes, counts and texts are bounded, nothing is unpacked, and nothing here recurses.
+//! Layers are hostile: sizes, counts, strings and nesting are bounded.
 
 pub mod apk;
 pub mod archive;
+pub mod coverage;
 pub mod document;
 pub mod dpkg;
+pub mod go;
 pub mod image;
 pub mod java;
 pub mod layer;
 mod lines;
+pub mod modules;
 pub mod package;
 pub mod purl;
 pub mod release;
 pub mod rpm;
 pub mod scan;
 pub mod scripts;
+#[cfg(test)]
+pub(crate) mod tests;
+pub mod zip;
 
 pub use document::document;
 pub use image::{ImagePackages, stack};
 pub use layer::LayerScan;
 pub use package::{Family, Package};
-pub use scan::{Scanner, Scans};
+pub use scan::{MissingContent, Scanner, Scans};
 
 /// Where the bill of materials lies in a bundle.
 pub const PATH: &str = "sbom.cdx.json";

@@ -1,5 +1,7 @@
 //! One installed package, in the words of whichever database it was found in.
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 
 /// Which package manager keeps it.
@@ -12,6 +14,48 @@ pub enum Family {
     Maven,
     Npm,
     Pypi,
+    Golang,
+}
+
+impl Family {
+    /// The package types that `kk` catalogs.
+    pub const ALL: [Self; 7] = [Self::Apk, Self::Deb, Self::Golang, Self::Maven, Self::Npm, Self::Pypi, Self::Rpm];
+
+    /// The type of its package URLs.
+    pub const fn purl_type(self) -> &'static str {
+        match self {
+            Self::Apk => "apk",
+            Self::Deb => "deb",
+            Self::Rpm => "rpm",
+            Self::Maven => "maven",
+            Self::Npm => "npm",
+            Self::Pypi => "pypi",
+            Self::Golang => "golang",
+        }
+    }
+}
+
+/// The packages of one file, and what is missing from the list.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Findings {
+    pub family: Family,
+    pub packages: Vec<Package>,
+    /// Why the list may be incomplete.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub unread: Option<String>,
+    /// Namespaces of Java classes that belong to none of the packages.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub unidentified: BTreeSet<String>,
+}
+
+impl Findings {
+    pub(super) fn new(family: Family) -> Self {
+        Self { family, packages: Vec::new(), unread: None, unidentified: BTreeSet::new() }
+    }
+
+    pub(super) fn failed(family: Family, reason: &dyn std::fmt::Display) -> Self {
+        Self { unread: Some(reason.to_string()), ..Self::new(family) }
+    }
 }
 
 /// An installed package. What a database does not say is empty.
@@ -26,7 +70,7 @@ pub struct Package {
     /// Of rpm, where it is not zero.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub epoch: Option<u32>,
-    /// The source package that it was built from.
+    /// The source package: `name`, `name@version` if the versions differ, or the file name of a source RPM.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub source: String,
     /// As the database words it.
@@ -51,9 +95,9 @@ impl Package {
         Self { family, name, version, arch, epoch: None, source, license, group }
     }
 
-    /// Whether enough is known to tell of it.
+    /// Whether it can be listed. A package without a version is listed, so that a search reports it as unknown.
     pub(super) fn is_known(&self) -> bool {
-        !self.name.is_empty() && !self.version.is_empty()
+        !self.name.is_empty()
     }
 }
 

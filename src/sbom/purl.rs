@@ -1,21 +1,25 @@
-//! Package URLs, the names by which scanners know packages (ECMA-427, and the definitions of its types `deb`, `apk`,
-//! `rpm`, `oci` and `generic`).
+//! Package URLs (ECMA-427): the names by which scanners and advisories know packages.
+
+use std::collections::BTreeMap;
+use std::str::FromStr;
 
 use super::package::{Family, Package};
 use super::release::OsRelease;
 use crate::digest::Digest;
 
-/// Of a package inside an image. Without a release nobody can say whose package it is.
+/// Returns the package URL of a package in an image. Without a release, a system package has no namespace.
 pub fn of_package(package: &Package, release: Option<&OsRelease>) -> String {
-    let kind = match package.family {
-        Family::Apk => "apk",
-        Family::Deb => "deb",
-        Family::Rpm => "rpm",
-        // These belong to no system.
-        Family::Maven => return purl("maven", &package.group, &package.name, &package.version, &[]),
-        Family::Npm => return purl("npm", &package.group, &package.name, &package.version, &[]),
-        Family::Pypi => return purl("pypi", "", &package.name.to_lowercase().replace('_', "-"), &package.version, &[]),
-    };
+    let kind = package.family.purl_type();
+    match package.family {
+        Family::Apk | Family::Deb | Family::Rpm => {}
+        Family::Maven | Family::Npm | Family::Pypi => {
+            return purl(kind, &package.group, &package.name, &package.version, &[]);
+        }
+        Family::Golang => {
+            let (namespace, name) = package.name.rsplit_once('/').unwrap_or(("", &package.name));
+            return purl(kind, namespace, name, package.version.trim_start_matches("go"), &[]);
+        }
+    }
     // Names of rpm keep their case, the others have none.
     let name = if package.family == Family::Rpm { package.name.clone() } else { package.name.to_lowercase() };
     let distro = release.map(OsRelease::distro).unwrap_or_default();
@@ -41,25 +45,25 @@ pub fn of_download(name: &str, version: &str, source: &str, sha256: &Digest) -> 
     purl("generic", "", name, version, &[("checksum", &sha256.to_string()), ("download_url", url)])
 }
 
-/// Qualifiers are sorted by key already; empty ones are left out.
+/// Empty parts are left out. Returns an empty string if the name is empty.
 fn purl(kind: &str, namespace: &str, name: &str, version: &str, qualifiers: &[(&str, &str)]) -> String {
-    let mut out = format!("pkg:{kind}/");
-    if !namespace.is_empty() {
-        out += &format!("{}/", escaped(namespace));
-    }
-    out += &escaped(name);
-    if !version.is_empty() {
-        out += &format!("@{}", escaped(version));
-    }
-    let mut mark = '?';
-    for (key, value) in qualifiers.iter().filter(|(_, value)| !value.is_empty()) {
-        out += &format!("{mark}{key}={}", escaped(value));
-        mark = '&';
-    }
-    out
+    let build = || {
+        let mut purl = packageurl::PackageUrl::new(kind, name)?;
+        if !namespace.is_empty() {
+            purl.with_namespace(namespace)?;
+        }
+        if !version.is_empty() {
+            purl.with_version(version)?;
+        }
+        for (key, value) in qualifiers.iter().filter(|(_, value)| !value.is_empty()) {
+            purl.add_qualifier(*key, *value)?;
+        }
+        Ok::<_, packageurl::Error>(purl.to_string())
+    };
+    build().unwrap_or_default()
 }
 
-/// A package URL, taken apart. What it does not say is empty.
+/// A parsed package URL. Missing parts are empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PackageUrl {
     /// `deb`, `maven`, …
@@ -68,73 +72,26 @@ pub struct PackageUrl {
     pub namespace: String,
     pub name: String,
     pub version: String,
-    pub qualifiers: Vec<(String, String)>,
+    pub qualifiers: BTreeMap<String, String>,
 }
 
 impl PackageUrl {
-    /// Reads one (ECMA-427, "Parse a PURL"); `None` for what is none.
+    /// Returns `None` if the text is not a valid package URL.
     pub fn parse(text: &str) -> Option<Self> {
-        let rest = text.trim().strip_prefix("pkg:")?.trim_start_matches('/');
-        let rest = rest.split('#').next()?;
-        let (rest, qualifiers) = rest.split_once('?').unwrap_or((rest, ""));
-        // The @ of a scope of npm stands behind a slash, and the one before a version behind a name.
-        let (path, version) = match rest.rsplit_once('@') {
-            Some((path, version)) if !path.ends_with('/') => (path, version),
-            _ => (rest, ""),
-        };
-        let (kind, path) = path.split_once('/')?;
-        let (namespace, name) = path.trim_matches('/').rsplit_once('/').unwrap_or(("", path.trim_matches('/')));
-        let qualifier = |pair: &str| pair.split_once('=').map(|(key, value)| (key.to_lowercase(), unescaped(value)));
-        let purl = Self {
-            kind: kind.to_lowercase(),
-            namespace: unescaped(namespace),
-            name: unescaped(name),
-            version: unescaped(version),
-            qualifiers: qualifiers.split('&').filter_map(qualifier).collect(),
-        };
-        (!purl.kind.is_empty() && !purl.name.is_empty()).then_some(purl)
+        let purl = packageurl::PackageUrl::from_str(text.trim()).ok()?;
+        Some(Self {
+            kind: purl.ty().to_owned(),
+            namespace: purl.namespace().unwrap_or_default().to_owned(),
+            name: purl.name().to_owned(),
+            version: purl.version().unwrap_or_default().to_owned(),
+            qualifiers: purl.qualifiers().iter().map(|(key, value)| (key.to_string(), value.to_string())).collect(),
+        })
     }
 
     /// The value of a qualifier, if it has one.
     pub fn qualifier(&self, key: &str) -> Option<&str> {
-        self.qualifiers.iter().find(|(own, _)| own == key).map(|(_, value)| value.as_str())
+        self.qualifiers.get(key).map(String::as_str)
     }
-}
-
-/// With the characters that percent signs and hex digits stand for.
-fn unescaped(text: &str) -> String {
-    if !text.contains('%') {
-        return text.to_owned();
-    }
-    let mut bytes = Vec::with_capacity(text.len());
-    let mut rest = text.as_bytes();
-    while let Some((first, after)) = rest.split_first() {
-        let digits = after.get(..2).and_then(|digits| std::str::from_utf8(digits).ok());
-        match digits.and_then(|digits| u8::from_str_radix(digits, 16).ok()).filter(|_| *first == b'%') {
-            Some(byte) => {
-                bytes.push(byte);
-                rest = &after[2..];
-            }
-            None => {
-                bytes.push(*first);
-                rest = after;
-            }
-        }
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
-}
-
-/// All but letters, digits and `.-_~:` as percent signs and hex digits.
-fn escaped(text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
-    for byte in text.bytes() {
-        if byte.is_ascii_alphanumeric() || b".-_~:".contains(&byte) {
-            out.push(char::from(byte));
-        } else {
-            out += &format!("%{byte:02X}");
-        }
-    }
-    out
 }
 
 #[cfg(test)]
@@ -167,7 +124,6 @@ mod tests {
         for text in ["", "pkg:", "pkg:deb", "pkg:/x", "deb/x", "pkg:deb/", "%"] {
             assert_eq!(told(text), None, "{text}");
         }
-        assert_eq!(unescaped("a%2"), "a%2");
     }
 
     #[test]

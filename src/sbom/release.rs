@@ -5,7 +5,7 @@ use std::io::BufRead;
 use serde::{Deserialize, Serialize};
 
 use super::lines;
-use super::package::{DatabaseError, text};
+use super::package::{DatabaseError, Family, text};
 
 /// What an image says of its operating system.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -22,6 +22,32 @@ impl OsRelease {
     /// The word for it in package URLs: `debian-12`.
     pub fn distro(&self) -> String {
         if self.version.is_empty() { self.id.clone() } else { format!("{}-{}", self.id, self.version) }
+    }
+}
+
+/// Returns the package manager of a distribution, by its `ID`.
+pub fn family_of(id: &str) -> Option<Family> {
+    match id {
+        "debian" | "ubuntu" => Some(Family::Deb),
+        "alpine" | "wolfi" | "chainguard" | "minimos" | "alpaquita" => Some(Family::Apk),
+        "rhel"
+        | "centos"
+        | "fedora"
+        | "rocky"
+        | "almalinux"
+        | "ol"
+        | "amzn"
+        | "openeuler"
+        | "anolis"
+        | "photon"
+        | "azurelinux"
+        | "mariner"
+        | "mageia"
+        | "sles"
+        | "opensuse"
+        | "opensuse-leap"
+        | "opensuse-tumbleweed" => Some(Family::Rpm),
+        _ => None,
     }
 }
 

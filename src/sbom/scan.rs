@@ -1,4 +1,4 @@
-//! Many layers at once, each of them once; what they say is kept for the next time.
+//! Scans the layers and files of a bundle in parallel, each once, and caches the results.
 
 use std::collections::BTreeMap;
 use std::io::{self, Read};
@@ -6,19 +6,17 @@ use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
+use super::coverage;
 use super::layer::{self, LayerScan};
 use crate::bundle::Inventory;
 use crate::digest::Digest;
 use crate::disk::{self, DocumentKind, FileAccess};
 use crate::event::{Event, Events};
 
-/// What is kept of a layer is kept under the number of the way in which it was read.
-const VERSION: &str = "3";
-
 /// More threads than this are not fed by one disk.
 const MOST_THREADS: usize = 16;
 
-/// What layers say, by their digest.
+/// Scans of layers and files, by digest.
 pub type Scans = BTreeMap<Digest, LayerScan>;
 
 /// Gives the bytes of a layer.
@@ -29,7 +27,16 @@ pub struct Scanner<'a> {
     pub open: &'a OpenLayer<'a>,
     /// Where what layers say is kept, if anywhere.
     pub kept: Option<PathBuf>,
+    pub missing: MissingContent,
     pub events: &'a Events,
+}
+
+/// What a scan does if content is not found, as that of a delta bundle's base.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MissingContent {
+    Fail,
+    /// The SBOM reports it as unread.
+    Skip,
 }
 
 /// Whether it is known what a layer says, by what an earlier scan kept in this folder.
@@ -38,13 +45,14 @@ pub fn is_kept(folder: &Path, layer: &Digest) -> bool {
 }
 
 fn note(folder: &Path, layer: &Digest) -> PathBuf {
-    folder.join(VERSION).join(format!("{}.json", layer.hex()))
+    folder.join(layer::REVISION.to_string()).join(format!("{}.json", layer.hex()))
 }
 
 /// A layer to read.
 struct Job<'a> {
     digest: Digest,
-    media_type: &'a str,
+    /// `None` for a file of the bundle.
+    media_type: Option<&'a str>,
     size: u64,
 }
 
@@ -72,6 +80,8 @@ impl Scanner<'_> {
                     while let Some(job) = jobs.get(next.fetch_add(1, Ordering::Relaxed)) {
                         match self.one(job) {
                             Ok(scan) => drop(locked(&done).insert(job.digest, scan)),
+                            Err(error)
+                                if error.kind() == io::ErrorKind::NotFound && self.missing == MissingContent::Skip => {}
                             Err(error) => {
                                 locked(&failed).get_or_insert(error);
                                 return;
@@ -86,9 +96,13 @@ impl Scanner<'_> {
     }
 
     fn one(&self, job: &Job<'_>) -> io::Result<LayerScan> {
-        let layer = Counted { source: (self.open)(&job.digest)?, events: self.events, failed: None };
-        let mut layer = layer;
-        let scan = layer::scan(&mut layer, job.media_type);
+        let mut layer = Counted { source: (self.open)(&job.digest)?, events: self.events, failed: None };
+        let scan = match job.media_type {
+            Some(media_type) => layer::scan(&mut layer, media_type),
+            None => layer::scan_file(&mut layer),
+        };
+        // Completes the progress. An error is kept in `failed`.
+        let _ = io::copy(&mut layer, &mut io::sink());
         if let Some(error) = layer.failed {
             return Err(error);
         }
@@ -114,7 +128,7 @@ impl Scanner<'_> {
     }
 }
 
-/// Every layer that is listed, once. A platform's first blob is its config.
+/// Lists each layer and each file once. A platform's first blob is its config.
 fn jobs_of(inventory: &Inventory) -> Vec<Job<'_>> {
     let layers: std::collections::BTreeSet<Digest> = inventory
         .images
@@ -124,7 +138,12 @@ fn jobs_of(inventory: &Inventory) -> Vec<Job<'_>> {
         .copied()
         .collect();
     let blobs = inventory.blobs.iter().filter(|blob| layers.contains(&blob.digest));
-    blobs.map(|blob| Job { digest: blob.digest, media_type: &blob.media_type, size: blob.size }).collect()
+    let blobs = blobs.map(|blob| Job { digest: blob.digest, media_type: Some(&blob.media_type), size: blob.size });
+    let is_chart = |path: &str| inventory.charts.iter().any(|chart| chart.entry.path == path);
+    let files = inventory.entries().filter(|entry| coverage::may_have_packages(&entry.path) && !is_chart(&entry.path));
+    let files = files.map(|entry| Job { digest: entry.sha256, media_type: None, size: entry.size });
+    let jobs: BTreeMap<Digest, Job<'_>> = files.chain(blobs).map(|job| (job.digest, job)).collect();
+    jobs.into_values().collect()
 }
 
 fn locked<T>(mutex: &Mutex<T>) -> std::sync::MutexGuard<'_, T> {

@@ -9,7 +9,7 @@ use crate::digest::Digest;
 use crate::event::Events;
 use crate::fetch::Cache;
 use crate::jobs::{JobError, Kind};
-use crate::sbom::{self, Depth, Scanner};
+use crate::sbom::{self, Depth, MissingContent, Scanner};
 
 /// Adds the bill of materials of what was assembled and sorted; nothing where none is wanted.
 pub(super) async fn add(
@@ -47,7 +47,8 @@ fn bytes(assembled: &Assembled, depth: Depth, interrupt: &Interrupt, events: &Ev
     let scans = match depth {
         Depth::Images => None,
         Depth::Packages => {
-            let scanner = Scanner { open: &open, kept: Some(layers(&assembled.cache)), events };
+            let scanner =
+                Scanner { open: &open, kept: Some(layers(&assembled.cache)), missing: MissingContent::Fail, events };
             match scanner.scan(&assembled.inventory) {
                 Ok(scans) => Some(scans),
                 Err(_) if interrupt.is_set() => return Err(Interrupt::error()),

@@ -11,6 +11,7 @@ use super::prepare::PreparedExport;
 use super::resolve::Resolution;
 use crate::event::{Event, Events, Sink, silent};
 use crate::jobs::JobError;
+use crate::sbom::coverage::may_have_packages;
 use crate::sbom::scan::is_kept;
 
 /// Stands between the phases, each of which knows its own bytes, and who shows them.
@@ -70,10 +71,11 @@ pub(super) fn parts(
         if fetcher.in_base(item).is_none() {
             packed = packed.saturating_add(size);
         }
-        if let FetchItem::Blob(one) = item
-            && !one.document
-            && !is_kept(&kept, &one.blob.digest)
-        {
+        let is_scanned = match item {
+            FetchItem::Blob(one) => !one.document,
+            _ => may_have_packages(&item.path()) && !item.path().starts_with("charts/"),
+        };
+        if is_scanned && !item.expected().sha256.is_some_and(|digest| is_kept(&kept, &digest)) {
             layers = layers.saturating_add(size);
         }
     }

@@ -10,8 +10,7 @@ use crate::digest::Digest;
 use crate::event::{Event, Events};
 use crate::jobs::JobError;
 use crate::jobs::sites::{keep, now};
-use crate::sbom::scan::is_kept;
-use crate::sbom::{self, Scanner, Scans};
+use crate::sbom::{self, MissingContent, Scanner, Scans};
 use crate::sites::records::layers;
 use crate::sites::{Records, ReleaseRecord};
 
@@ -42,7 +41,7 @@ pub(super) async fn packages(
         let found = scan(&assembled, &interrupt, &events)?;
         let new: Scans = found
             .iter()
-            .filter(|(digest, _)| !known.contains_key(digest))
+            .filter(|(digest, _)| known.get(digest).is_none_or(|scan| scan.revision != sbom::layer::REVISION))
             .map(|(digest, scan)| (*digest, scan.clone()))
             .collect();
         let mut all = known;
@@ -63,13 +62,9 @@ fn scan(assembled: &Assembled, interrupt: &Interrupt, events: &Events) -> Result
         let cached = assembled.cache.find(digest).map_err(io::Error::other)?;
         cached.ok_or_else(|| io::Error::new(io::ErrorKind::NotFound, digest.to_string()))?.open()
     };
-    let kept = bill_of_materials::layers(&assembled.cache);
-    let is_here =
-        |digest: &Digest| is_kept(&kept, digest) || assembled.cache.find(digest).is_ok_and(|found| found.is_some());
-    let mut inventory = assembled.inventory.clone();
-    inventory.blobs.retain(|blob| is_here(&blob.digest));
-    let scanner = Scanner { open: &open, kept: Some(kept.clone()), events };
-    scanner.scan(&inventory).map_err(|error| match interrupt.is_set() {
+    let kept = Some(bill_of_materials::layers(&assembled.cache));
+    let scanner = Scanner { open: &open, kept, missing: MissingContent::Skip, events };
+    scanner.scan(&assembled.inventory).map_err(|error| match interrupt.is_set() {
         true => Interrupt::error(),
         false => JobError::internal("the layers of images cannot be read", error),
     })

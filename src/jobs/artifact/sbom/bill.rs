@@ -229,6 +229,12 @@ impl BillPage {
                 self.images.push(BillImage { name: name.clone(), platform, sha256: one.sha256(), contents: place });
             }
         }
+        for file in document.components.iter().filter(|one| one.reference.starts_with("entry:")) {
+            let found = contents(file, file.property("kk:arch").unwrap_or_default(), inside(&file.reference));
+            if !found.packages.is_empty() || !found.unread.is_empty() {
+                self.contents.push(ImageContents { images: vec![file.name.clone()], ..found });
+            }
+        }
         let mut licenses: BTreeMap<String, usize> = BTreeMap::new();
         for one in &document.components {
             let list = match one.kind.as_str() {

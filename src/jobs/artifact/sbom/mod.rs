@@ -5,6 +5,7 @@ mod page;
 #[cfg(test)]
 pub(in crate::jobs) mod tests;
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
@@ -17,7 +18,7 @@ use crate::event::{Event, Events};
 use crate::jobs::bundle::open_bundle;
 use crate::jobs::{JobError, Kind, files};
 use crate::language::Language;
-use crate::sbom::{self, Depth, Scanner};
+use crate::sbom::{self, Depth, MissingContent, Scanner};
 
 /// No bill of materials is larger than this many bytes.
 const LARGEST: u64 = 1 << 30;
@@ -95,10 +96,23 @@ fn carried(bundle: &Bundle<Verified>) -> Result<Vec<u8>, JobError> {
     Ok(bytes)
 }
 
-/// One that is made from a bundle's content.
+/// Makes an SBOM from the content of a bundle. What a delta leaves out and nothing else provides is reported as unread.
 pub fn made(bundle: &Bundle<Verified>, depth: Depth, events: &Events) -> Result<Vec<u8>, JobError> {
+    let inventory = bundle.inventory();
+    let files: BTreeMap<Digest, &str> = inventory.entries().map(|entry| (entry.sha256, entry.path.as_str())).collect();
+    let absent = inventory.entries().filter(|entry| entry.absent).map(|entry| entry.sha256);
+    let absent: BTreeSet<Digest> =
+        absent.chain(inventory.blobs.iter().filter(|blob| blob.absent).map(|blob| blob.digest)).collect();
     let open = |digest: &Digest| -> io::Result<Box<dyn Read + Send>> {
-        Ok(Box::new(bundle.open_blob(digest).map_err(io::Error::other)?))
+        let opened = match files.get(digest) {
+            Some(path) => bundle.open_entry(path),
+            None => bundle.open_blob(digest),
+        };
+        match opened {
+            Ok(content) => Ok(Box::new(content)),
+            Err(error) if absent.contains(digest) => Err(io::Error::new(io::ErrorKind::NotFound, error)),
+            Err(error) => Err(io::Error::other(error)),
+        }
     };
     let scans = match depth {
         Depth::Images => None,
@@ -106,7 +120,7 @@ pub fn made(bundle: &Bundle<Verified>, depth: Depth, events: &Events) -> Result<
             let title = "Read the packages of images".to_owned();
             let started = std::time::Instant::now();
             events.emit(Event::PhaseStarted { name: "read-packages".into(), title: title.clone() });
-            let scanner = Scanner { open: &open, kept: None, events };
+            let scanner = Scanner { open: &open, kept: None, missing: MissingContent::Skip, events };
             let scans = scanner.scan(bundle.inventory()).map_err(|error| unread(&error))?;
             events.emit(Event::PhaseDone {
                 name: "read-packages".into(),
