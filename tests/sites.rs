@@ -38,7 +38,10 @@ fn delivered(folder: &TempDir, bundle: &str) {
     fs::copy(folder.path().join(".kk/east-1/receipt-key.pub"), folder.path().join("east-1.pub")).unwrap();
 }
 
-const OSV: &str = r#"{"id": "KK-1", "summary": "A flaw in notes", "affected": [{"package": {"ecosystem": "generic", "name": "files/notes.txt"}}]}"#;
+const OSV: &str = r#"{"id": "KK-1", "summary": "A vulnerability in notes", "affected": [{"package": {"ecosystem": "generic", "name": "files/notes.txt"}}]}"#;
+
+const LOG4J: &str = r#"{"id": "GHSA-jfh8-c2jp-5v3q", "aliases": ["CVE-2021-44228"],
+    "affected": [{"package": {"ecosystem": "Maven", "name": "org.apache.logging.log4j:log4j-core"}}]}"#;
 
 /// The guide, from the first site to the second release.
 #[test]
@@ -66,10 +69,36 @@ fn the_guide_for_vendors() {
     assert!(told.contains("east-1  platform  base-20"), "{told}");
 
     let told = run(&folder, "kk sites find 'log4j-core@>=2.0,<2.15'");
-    assert!(told.contains("0 of 1 sites have it"), "{told}");
+    assert!(told.contains("0 of 1 sites affected, 0 not affected, 1 unknown"), "{told}");
+    write(&folder, "receipts.txt", &run(&folder, "kk receipt -f cluster.yaml --all"));
+    assert!(run(&folder, "kk sites take receipts.txt").contains("a receipt of east-1"));
+    assert!(fails(&folder, &["sites", "find", "CVE-2021-44228"]).contains("no advisory has the ID or the alias"));
+    fs::create_dir(folder.path().join("advisories")).unwrap();
+    write(&folder, "advisories/log4j.json", LOG4J);
+    assert!(run(&folder, "kk sites find CVE-2021-44228").contains("Not affected: east-1"));
+    assert!(
+        run(&folder, "kk artifact audit -a kubekey-artifact.tar.gz --advisories advisories")
+            .contains("Not affected by any of 1")
+    );
+    write(&folder, "advisories/notes.json", OSV);
+    assert!(run(&folder, "kk sites audit").contains("east-1  unrated   KK-1"));
+    let code = |question: &str| {
+        let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_kk"));
+        command
+            .args(["sites", "find", question, "--exit-code"])
+            .current_dir(folder.path())
+            .output()
+            .unwrap()
+            .status
+            .code()
+    };
+    assert_eq!(["CVE-2021-44228", "KK-1", "misspelled"].map(code), [0, 13, 14].map(Some));
+    // The site has no bundle file and no store: only the inventory is left.
+    let told = run(&folder, "kk artifact audit -f cluster.yaml --advisories advisories");
+    assert!(told.contains("Affected by 1 of 2 advisories; unknown for 1"), "{told}");
     write(&folder, "advisory.json", OSV);
     let told = run(&folder, "kk sites find advisory.json --advisory");
-    assert!(told.contains("==== east-1 ====") && told.contains("KK-1: A flaw in notes"), "{told}");
+    assert!(told.contains("==== east-1 ====") && told.contains("KK-1: A vulnerability in notes"), "{told}");
 
     // Releases and deliveries of one second have no order.
     std::thread::sleep(std::time::Duration::from_secs(1));

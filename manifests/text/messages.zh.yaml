@@ -937,9 +937,25 @@ messages:
   "kk sites knows this release as {}: {}": kk sites 已登记这次发布，名称为 {}：{}
   "compare them with a copy, such as the one in a support bundle": 请与副本对比，例如支持包里的记录
   "the journals of this site are not as they were written": 这个现场的执行记录被修改过
-  "it is neither an OSV file nor a CycloneDX file with vulnerabilities": 它既不是 OSV 文件，也不是列有漏洞的 CycloneDX 文件
+  "it is not an OSV, CSAF, CycloneDX VEX or OpenVEX document": 不是 OSV、CSAF、CycloneDX VEX 或 OpenVEX 文档
+  "it has more than {MOST_VALUES} values or {MOST_REFERENCES} product references": 超过 {MOST_VALUES} 个值或 {MOST_REFERENCES} 次产品引用
+  "the reference {reference} cannot be resolved": 无法解析引用 {reference}
+  "unsupported ecosystem {}": 不支持的生态系统 {}
+  "the advisory was withdrawn": 该公告已撤回
+  "it names no package": 没有写明软件包
+  "it is a link, or it is nested more than {DEEPEST} directories deep": 是链接，或目录层级超过 {DEEPEST} 层
+  "the advisory is larger than 64 MiB": 公告超过 64 MiB
+  "the archive expands to more than {EXPANSION} times its size": 压缩包解压后超过自身大小的 {EXPANSION} 倍
+  "there are more than {MOST_FILES} files or 1 GiB of advisories": 公告超过 {MOST_FILES} 个文件或 1 GiB
+  "no advisories were found": 没有找到安全公告
+  "no advisory has the ID or the alias {id}": 没有编号或别名为 {id} 的安全公告
+  "put OSV records into advisories/, or name a directory or an archive of them with --advisories": 请把 OSV 记录放入 advisories/，或用 --advisories 指定存放它们的目录或压缩包
+  "an advisory file was skipped: {file}": 已跳过公告文件：{file}
+  "no key of the site signed its newest receipt": 最新的回执不是由该现场的密钥签署的
+  "the result is unknown for {unknown} of {sites} sites": "{sites} 个现场中有 {unknown} 个无法确定"
+  "{affected} of {sites} sites are affected": "{sites} 个现场中有 {affected} 个受影响"
   "it is not JSON: {0}": 它不是 JSON：{0}
-  "{id} names no package: only commits of a repository": "{id} 没有写明软件包，只有代码仓库的提交"
+  "{id} names no package": "{id} 没有写明软件包"
   "{0:?} has no version behind its sign": "{0} 的符号后面没有版本"
   "{0:?} is no range: write a version, or limits such as >=2.0,<2.15": "{0} 不是版本范围：请写一个版本，或 >=2.0,<2.15 这样的界限"
   "a second document; site.yaml has one": 有第二个 YAML 文档；site.yaml 只能有一个
@@ -2585,7 +2601,23 @@ messages:
   "it ends in the middle of an entry": 它在条目中间结束
   "it is not a tar: {what}": 不是 tar：{what}
   "the size of an entry is no number": 条目的大小不是数字
-  "{digest}: it is not in this bundle": "{digest}: 不在这个制品包中"
+  "it is not in this bundle": 不在这个制品包中
+  "another version of kk scanned it": 由其他版本的 kk 扫描
+  "the image has no package database": 镜像中没有软件包数据库
+  "this archive is not unpacked": 此归档不会解包
+  "packages for hosts are not read": 不读取供主机安装的软件包
+  "zipped eggs are not read": 不支持读取压缩的 egg
+  "asar archives are not read": 不支持读取 asar 归档
+  "the binary is packed with UPX": 二进制文件经 UPX 加壳
+  "the Go build information is missing or older than Go 1.18": Go 构建信息缺失，或早于 Go 1.18
+  "the Go build information is invalid or larger than 4 MiB": Go 构建信息无效，或超过 4 MiB
+  "the binary was built without Go modules": 二进制文件构建时未使用 Go 模块
+  "the archive is larger than 2 GiB": 归档超过 2 GiB
+  "archives are nested more than {DEEPEST} levels deep": 归档嵌套超过 {DEEPEST} 层
+  "nested archives expand to more than {EXPANSION} times the size of the file": 嵌套的归档解压后超过文件大小的 {EXPANSION} 倍
+  "the archive has too many entries, packages or namespaces": 归档中的条目、软件包或命名空间过多
+  "unsupported ZIP compression method": 不支持的 ZIP 压缩方法
+  "the ZIP directory is truncated": ZIP 目录不完整
   "a database of rpm in Berkeley DB's format, which is not read": Berkeley DB 格式的 rpm 数据库，不支持读取
   "a database of rpm in the format ndb, which is not read": ndb 格式的 rpm 数据库，不支持读取
   "a journal of rpm's database, whose changes are not read": rpm 数据库的日志文件，其中的改动没有读取
@@ -3290,6 +3322,14 @@ words:
   "found": 找到的内容
   "as of": 截至
   "fixed in": 修复版本
+  "image or file": 镜像或文件
+  "severity": 严重程度
+  "advisory": 公告
+  "critical": 严重
+  "high": 高危
+  "medium": 中危
+  "low": 低危
+  "unrated": 未评级
   "nothing new": 没有新内容
   "delta to": 基于
   "sites": 现场

@@ -263,6 +263,16 @@ commands:
 
   artifact:
     help: 制作、校验和查看制品包
+  artifact audit:
+    help: |-
+      按严重程度列出影响制品包或现场的安全公告
+
+      读取制品包的镜像和二进制文件中的软件包，用你提供的公告核对。只指定集群配置文件时，核对该现场的平台和应用。不需要网络，也不连接主机。
+    arguments:
+      artifact: kk artifact export 生成的制品包，或它的任一分卷
+      filename: 现场的集群配置文件
+      advisories: 存放 OSV、CSAF 或 VEX 公告的目录、压缩包或文件；可以重复
+      exit_code: &affected 有受影响的结果时退出码为 13，否则有无法确定的结果时为 14
   artifact check:
     help: |-
       检查制品包是否满足集群配置文件
@@ -795,6 +805,7 @@ commands:
       输出最近一次交付的签名记录，内容很短，可以在联网侧手工输入。联网侧用 kk receipt check 校验，再交给 kk artifact export --base。现场密钥在第一次生成回执时创建。
     arguments:
       application: 为这个应用生成回执，而不是为平台
+      all: 为平台和每个应用各输出一份回执，每行一份
       kubeconfig: 不是由 kk 安装的集群的 kubeconfig，只能用于应用
       filename: 集群配置文件
       key: 用这个密钥签名，而不是现场自己的密钥
@@ -913,12 +924,23 @@ commands:
       sites: *sites
   sites find:
     help: |-
-      查找使用某个软件包、镜像或文件的现场
+      查找受某个软件包、镜像或安全公告影响的现场
 
-      把现场的回执与各个发布的镜像中的软件包对应起来。无法确定的现场也会列出：没有回执、回执较旧，或发布没有登记。
+      每个现场的结果为受影响、不受影响或无法确定（附原因）。只有回执覆盖现场的全部产品，且这类软件包在每个镜像和二进制文件中都已完整列出，现场才是不受影响。
     arguments:
-      package: NAME、NAME@VERSION 或 'NAME@>=2.0,<2.15'；package URL；镜像；SHA-256；OSV 或 CycloneDX VEX 文件
-      advisory: 用每个现场的语言输出发给它的安全公告
+      package: NAME、NAME@VERSION 或 'NAME@>=2.0,<2.15'；package URL；镜像；SHA-256；CVE 或 GHSA 编号；OSV、CSAF 或 VEX 文件
+      advisory: 为每个受影响或无法确定的现场输出一份公告，使用该现场的语言
+      advisories: &advisories 存放 OSV、CSAF 或 VEX 公告的目录、压缩包或文件；可以重复 [默认值：记录中的 advisories/]
+      exit_code: *affected
+      sites: *sites
+  sites audit:
+    help: |-
+      按严重程度列出影响每个现场的安全公告
+
+      用每条公告核对每个现场，结果与 kk sites find 一样分为三种。在现场请使用 kk artifact audit。
+    arguments:
+      advisories: *advisories
+      exit_code: *affected
       sites: *sites
   sites export:
     help: |-

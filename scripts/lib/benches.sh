@@ -307,14 +307,18 @@ bench_sites() {
     for ((run = 0; run < runs; run++)); do
         settle
         timed kk-sites "$kk" sites --sites "$records"
-        timed kk-find "$kk" sites find 'flawed@<2' --sites "$records"
+        timed kk-find "$kk" sites find 'vulnerable@<2' --sites "$records"
+        timed kk-audit-1000 "$kk" sites audit --sites "$records" --advisories "$records/osv-1000"
+        timed kk-audit-10000 "$kk" sites audit --sites "$records" --advisories "$records/osv-10000"
         timed kk-page "$kk" sites --sites "$records" -o "$(work_dir)/sites.html"
         # shellcheck disable=SC2016
-        timed jq-find bash -c 'jq -c ".components[] | select(.name == \"flawed\")" "$1"/releases/*/sbom.cdx.json' bash "$records"
+        timed jq-find bash -c 'jq -c ".components[] | select(.name == \"vulnerable\")" "$1"/releases/*/sbom.cdx.json' bash "$records"
     done
     at_most "kk sites, 1,000 sites with three releases each" "$(median kk-sites 1)" s 2
     at_most "kk sites find, a package in each of their 60 releases" "$(median kk-find 1)" s 2
     at_most "kk sites -o, their page" "$(median kk-page 1)" s 2
+    at_most "kk sites audit, wall time for 10,000 advisories over that for 1,000" \
+        "$(calculate "$(median kk-audit-10000 1) / $(median kk-audit-1000 1)" 1)" times 10
     at_least "kk sites find, jq through the same SBOMs alone: wall time" "$(median kk-find 1)" "$(median jq-find 1)" s 2
     cat "$(work_dir)"/samples-kk-{sites,find,page} >"$(work_dir)/samples-kk-all"
     add_memory "kk sites, find and the page" "$(most kk-all 3)" 95

@@ -28,6 +28,9 @@ pub struct Args {
     /// Print the receipt for this application instead of the platform
     #[arg(long, value_name = "NAME")]
     application: Option<String>,
+    /// Print a receipt for the platform and for each application, one on each line
+    #[arg(long, conflicts_with_all = ["application", "qr"])]
+    all: bool,
     /// Sign with this key instead of the site's own
     #[arg(long, value_name = "FILE")]
     key: Option<PathBuf>,
@@ -60,6 +63,11 @@ pub fn run(args: Args) -> Result<(), JobError> {
     let (application, passphrase) = (args.application, args.passphrase.source());
     let options =
         receipt::ReceiptOptions { cluster, application, key: args.key, passphrase, connect: args.hosts.into_options() };
+    if args.all {
+        let all = receipt::all(&options, &context.events)?;
+        let lines: Vec<&str> = all.iter().map(|one| one.receipt.as_str()).collect();
+        return if context.json() { ui::print_json(&all) } else { ui::print_line(&lines.join("\n")) };
+    }
     let told = context.runtime.block_on(receipt::run(&options, &context.events))?;
     if context.json() {
         return ui::print_json(&told);

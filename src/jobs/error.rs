@@ -30,13 +30,17 @@ pub enum Kind {
     Expiring,
     /// `kk status` or `kk registry check` found something that is not well. Exit code 12.
     Degraded,
+    /// A search for vulnerabilities with `--exit-code` found one. Exit code 13.
+    Affected,
+    /// The same search found none, but a result is unknown. Exit code 14.
+    Undecided,
     /// Interrupted by a signal. Exit code 130.
     Interrupted,
 }
 
 impl Kind {
     /// All kinds, by exit code. docs/reference/exit-codes.md is made from this list.
-    pub const ALL: [Self; 13] = [
+    pub const ALL: [Self; 15] = [
         Self::Internal,
         Self::Usage,
         Self::File,
@@ -49,6 +53,8 @@ impl Kind {
         Self::Different,
         Self::Expiring,
         Self::Degraded,
+        Self::Affected,
+        Self::Undecided,
         Self::Interrupted,
     ];
 
@@ -67,6 +73,8 @@ impl Kind {
             Self::Different => 10,
             Self::Expiring => 11,
             Self::Degraded => 12,
+            Self::Affected => 13,
+            Self::Undecided => 14,
             Self::Interrupted => 130,
         }
     }
@@ -107,6 +115,10 @@ impl Kind {
                 "`kk status` found a part of the cluster that is not healthy, such as a host that does not answer; or \
                  `kk registry check` found incomplete images."
             }
+            Self::Affected => {
+                "With `--exit-code`: `kk sites find`, `kk sites audit` or `kk artifact audit` found an affected site or bundle."
+            }
+            Self::Undecided => "With `--exit-code`: the same commands found nothing affected, but a result is unknown.",
             Self::Interrupted => {
                 "Ctrl-C or SIGTERM. Running steps were finished, unless it was pressed twice. Run the same command \
                  again to continue."

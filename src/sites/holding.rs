@@ -1,13 +1,14 @@
 //! Which releases a site has, as its receipts say. Pure.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 
 use super::release::ReleaseRecord;
 use super::site::{Filed, SiteRecord};
+use super::verdict::{Doubt, Reason};
 use crate::digest::Digest;
-use crate::trust::receipt::DeliveryState;
+use crate::trust::receipt::{DeliveryState, ProductId};
 
 /// What a release is a version of.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -73,6 +74,42 @@ impl SiteRecord {
             found.extend(installed.into_iter().chain(imported).map(|filed| holding(product.clone(), filed, releases)));
         }
         found
+    }
+
+    /// Returns why the holdings may not be all that the site has.
+    pub fn doubts(&self, holdings: &[Holding<'_>], releases: &ByDigest<'_>) -> Vec<Doubt> {
+        let mut doubts = self.invalid.clone();
+        if holdings.is_empty() {
+            doubts.push(Reason::NoReceipt.about(""));
+            return doubts;
+        }
+        let newest = self.receipts.iter().map(|filed| filed.as_of).max();
+        let mut listed: Option<BTreeSet<ProductId>> = None;
+        for filed in self.receipts.iter().filter(|filed| Some(filed.as_of) == newest) {
+            let receipt = &filed.signed.receipt;
+            if !self.has_signed(filed) {
+                doubts.push(Reason::InvalidRecord.about("no key of the site signed its newest receipt"));
+            } else if let Some(others) = receipt.context.as_ref().and_then(|context| context.others.as_ref()) {
+                listed.get_or_insert_default().extend(others.iter().copied().chain([receipt.product()]));
+            }
+        }
+        let Some(mut missing) = listed else {
+            doubts.push(Reason::UnlistedProducts.about(""));
+            return doubts;
+        };
+        for holding in holdings {
+            let application =
+                if let Product::Application(name) = &holding.product { Some(name.as_str()) } else { None };
+            missing.remove(&ProductId::of(application, &holding.digest));
+        }
+        let label = |id: ProductId| {
+            let is_it = |note: &super::ReleaseNote| {
+                [None, note.application.as_deref()].map(|name| ProductId::of(name, &note.digest)).contains(&id)
+            };
+            releases.0.values().find(|release| is_it(&release.note)).map_or("", |release| &release.label)
+        };
+        doubts.extend(missing.into_iter().map(|id| Reason::MissingReceipt.about(label(id))));
+        doubts
     }
 }
 

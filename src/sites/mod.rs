@@ -1,23 +1,27 @@
-//! Who has which release, and who runs which package: what a vendor knows of closed sites, as plain files in a folder.
+//! A vendor's records of air-gapped sites, as plain files in a directory, and the search for vulnerable packages in them.
 //!
 //! ```text
-//! sites/east-1/site.yaml                  whom to write to, in which language, how often a receipt is expected
+//! sites/east-1/site.yaml                  contact, language, how often a receipt is expected
 //! sites/east-1/receipt-key.pub            the site's key
-//! sites/east-1/receipts/…                 what the site has signed: which releases it has
-//! sites/east-1/support/…                  support bundles that came back
+//! sites/east-1/receipts/…                 signed statements of which releases the site has
+//! sites/east-1/support/…                  support bundles
 //! releases/shop-2026.12.0/release.json    name, version and date
 //! releases/shop-2026.12.0/bundle.json     the inventory; its SHA-256 is the digest in receipts
-//! releases/shop-2026.12.0/sbom.cdx.json   the packages in its images; other *.cdx.json beside it are read too
-//! advisories/…                            OSV and CycloneDX files
+//! releases/shop-2026.12.0/sbom.cdx.json   its packages; other *.cdx.json files beside it are read too
+//! advisories/…                            OSV, CSAF, CycloneDX and OpenVEX files
 //! ```
 //!
-//! - [`records`]: the folder; [`site`] and [`release`]: what lies in it. [`holding`]: which releases a site has, by its receipts.
-//! - [`wanted`]: a package, an image or a file to look for; [`range`] and [`version`]: of which versions; [`advisory`]: from a file.
+//! - [`records`]: the directory; [`site`] and [`release`]: its entries. [`holding`]: which releases a site has, by its receipts.
+//! - [`advisory`]: one file of advisories; [`database`]: many. Each advisory is a list of [`claim`]s about packages.
+//! - [`range`], [`version`], [`system`] and [`tag`]: versions, distributions and image tags in one normal form.
+//! - [`contents`]: what a release contains and how completely that is known; [`search`](mod@search): claims against contents.
+//! - [`verdict`]: the three results, and the reasons for "unknown".
 //! - [`support`]: who signed a support bundle.
-//! - [`bill`]: one bill of materials; [`search`](mod@search): all releases.
 
 pub mod advisory;
-pub mod bill;
+pub mod claim;
+pub mod contents;
+pub mod database;
 pub mod holding;
 pub mod parallel;
 pub mod range;
@@ -26,8 +30,10 @@ pub mod release;
 pub mod search;
 pub mod site;
 pub mod support;
+pub mod system;
+pub mod tag;
+pub mod verdict;
 pub mod version;
-pub mod wanted;
 
 pub use holding::{Holding, Product};
 pub use records::{Records, RecordsError};

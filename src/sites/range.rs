@@ -2,7 +2,10 @@
 
 use std::cmp::Ordering;
 
-use super::version::{VersionOrder, epoch};
+use super::version::{ANY_EPOCH, VersionOrder, epoch};
+
+/// A range in an advisory has at most this many bytes.
+const LONGEST: usize = 4096;
 
 /// Versions of a package.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -54,6 +57,28 @@ impl VersionRange {
         Self { parts: vec![RangePart::Exactly(version.to_owned())], except: Vec::new() }
     }
 
+    pub fn is_all(&self) -> bool {
+        self.except.is_empty() && self.parts.contains(&RangePart::Between { low: None, high: None })
+    }
+
+    /// Returns every version that the range names.
+    pub fn versions(&self) -> impl Iterator<Item = &str> {
+        let named = self.parts.iter().flat_map(|part| match part {
+            RangePart::Exactly(version) | RangePart::Beginning(version) => [Some(version), None],
+            RangePart::Between { low, high } => [low, high].map(|limit| limit.as_ref().map(|limit| &limit.version)),
+        });
+        named.flatten().chain(&self.except).map(String::as_str)
+    }
+
+    /// Parses a range in a VEX document: a `vers:` URI, or only its constraints.
+    pub fn of_advisory(text: &str, order: VersionOrder) -> Result<Self, VersionRangeError> {
+        match text.trim() {
+            text if text.len() > LONGEST => Err(VersionRangeError::Malformed(crate::printable::value(text))),
+            text if text.starts_with("vers:") => Self::parse(text),
+            text => Self::of_vers(&text.replace(',', "|"), order),
+        }
+    }
+
     /// As people write it: a version, which also means those that begin with it; or limits with commas between them, which all hold.
     pub fn parse(text: &str) -> Result<Self, VersionRangeError> {
         let text = text.trim();
@@ -95,7 +120,7 @@ impl VersionRange {
     }
 
     /// The constraints of a `vers:` URI, behind its type ("VErsion Range Specifier").
-    pub fn of_vers(constraints: &str, order: VersionOrder) -> Result<Self, VersionRangeError> {
+    fn of_vers(constraints: &str, order: VersionOrder) -> Result<Self, VersionRangeError> {
         let mut range = Self::default();
         let mut limits: Vec<(bool, Limit)> = Vec::new();
         for word in constraints.split('|').filter(|word| !word.trim().is_empty()) {
@@ -110,7 +135,8 @@ impl VersionRange {
                 sign => limits.push((sign.starts_with('>'), Limit { version, included })),
             }
         }
-        limits.sort_by(|(_, one), (_, other)| order.compare(&one.version, &other.version));
+        let limits = order.sorted(limits, |(_, limit)| &limit.version);
+        let limits = limits.ok_or_else(|| VersionRangeError::Malformed(constraints.to_owned()))?;
         let mut low = None;
         for (is_low, limit) in limits {
             match is_low {
@@ -127,7 +153,7 @@ impl VersionRange {
 
     /// Whether a version is meant, by the order of its package manager.
     pub fn holds(&self, version: &str, order: VersionOrder) -> bool {
-        let is = |other: &String| order.compare(order.as_in(version, other), other).is_eq();
+        let is = |other: &String| order.compare(&order.as_in(version, other), other).is_eq();
         !self.except.iter().any(is) && self.parts.iter().any(|part| part.holds(version, order))
     }
 }
@@ -135,9 +161,9 @@ impl VersionRange {
 impl RangePart {
     fn holds(&self, version: &str, order: VersionOrder) -> bool {
         match self {
-            Self::Exactly(one) => order.compare(order.as_in(version, one), one).is_eq(),
+            Self::Exactly(one) => order.compare(&order.as_in(version, one), one).is_eq(),
             Self::Beginning(start) => {
-                begins(version, start) || order.compare(order.as_in(version, start), start).is_eq()
+                begins(version, start) || order.compare(&order.as_in(version, start), start).is_eq()
             }
             Self::Between { low, high } => {
                 let above = low.as_ref().is_none_or(|low| low.allows(version, order, Ordering::Greater));
@@ -149,7 +175,7 @@ impl RangePart {
 
 impl Limit {
     fn allows(&self, version: &str, order: VersionOrder, side: Ordering) -> bool {
-        let version = order.as_in(version, &self.version);
+        let version = &*order.as_in(version, &self.version);
         let compared = order.compare(version, &self.version);
         // Who writes <=3.0.11 means all of its builds.
         let is_build = || order.compare(order.without_build(version), &self.version).is_eq();
@@ -159,6 +185,7 @@ impl Limit {
 
 /// Whether a version begins with another one, and goes on with something new: not with a further digit of the same number.
 fn begins(version: &str, start: &str) -> bool {
+    let version = version.trim_start_matches(ANY_EPOCH);
     let version = if epoch(start).is_none() { epoch(version).map_or(version, |(_, rest)| rest) } else { version };
     let version = if start.starts_with('v') { version } else { version.strip_prefix('v').unwrap_or(version) };
     let Some(rest) = version.strip_prefix(start) else { return false };
@@ -182,7 +209,14 @@ fn signed(word: &str) -> Result<(&'static str, String), VersionRangeError> {
     if version.is_empty() {
         return Err(VersionRangeError::NoVersion(word.to_owned()));
     }
-    if version.contains(['<', '>', '=', '|']) || version.contains(char::is_whitespace) {
+    // The ranges of npm and Maven would match nothing if they were taken for versions.
+    let is_foreign = version.starts_with(['^', '~', '[', '(']) || version.ends_with(".x") || version.contains('*');
+    let is_limit = sign.starts_with(['<', '>']);
+    if version.contains(['<', '>', '=', '|'])
+        || version.contains(char::is_whitespace)
+        || is_foreign
+        || is_limit && !VersionOrder::Plain.is_comparable(version)
+    {
         return Err(VersionRangeError::Malformed(word.to_owned()));
     }
     Ok((if sign == "==" { "=" } else { sign }, version.to_owned()))

@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use super::parallel;
 use super::release::{self, ReleaseNote, ReleaseRecord};
 use super::site::{self, Filed, SiteFile, SiteRecord};
+use super::verdict::{Doubt, Reason};
 use crate::bundle::Inventory;
 use crate::disk::{self, DocumentKind, FileAccess};
 use crate::sbom::Scans;
@@ -47,6 +48,13 @@ pub enum RecordsError {
     Receipt { path: PathBuf, source: receipt::ReceiptError },
 }
 
+impl RecordsError {
+    /// Returns the error as the reason for an unknown result.
+    pub fn doubt(&self) -> Doubt {
+        Reason::InvalidRecord.about(self.to_string())
+    }
+}
+
 /// What was read, and what could not be: one bad file does not hide a thousand good ones.
 #[derive(Debug)]
 pub struct Read<T> {
@@ -82,12 +90,11 @@ impl Records {
     /// All sites, by name.
     pub fn sites(&self) -> Result<Read<SiteRecord>, RecordsError> {
         let mut read = Read { found: Vec::new(), faults: Vec::new() };
-        for (site, faults) in parallel::map(&folders(&self.root.join(SITES))?, |folder| read_site(folder)) {
+        // A link is listed too, so that the site counts as unknown instead of vanishing.
+        let folders = entries(&self.root.join(SITES), |entry| Ok(!entry.file_type()?.is_file()))?;
+        for (site, faults) in parallel::map(&folders, |folder| read_site(folder)) {
             read.faults.extend(faults);
-            match site {
-                Ok(site) => read.found.push(site),
-                Err(error) => read.faults.push(error),
-            }
+            read.found.push(site);
         }
         Ok(read)
     }
@@ -105,9 +112,9 @@ impl Records {
         Ok(read)
     }
 
-    /// The files with advisories, by name.
-    pub fn advisories(&self) -> Result<Vec<PathBuf>, RecordsError> {
-        files(&self.root.join(ADVISORIES), |name| name.ends_with(".json"))
+    /// The directory with advisories, if there is one.
+    pub fn advisories(&self) -> Option<PathBuf> {
+        Some(self.root.join(ADVISORIES)).filter(|path| path.symlink_metadata().is_ok())
     }
 
     /// Keeps a release, and says whether it is new. One that is there already keeps its folder and its date.
@@ -207,47 +214,56 @@ pub fn layers(releases: &[ReleaseRecord]) -> Scans {
         let bytes = disk::read(&release.folder.join(release::LAYERS), DocumentKind::Bill).ok()?;
         serde_json::from_slice::<Scans>(&bytes).ok()
     };
-    releases.iter().filter_map(read).flatten().collect()
+    let mut scans: Vec<_> = releases.iter().filter_map(read).flatten().collect();
+    // Of two scans of one layer, the last one is kept.
+    scans.sort_by_key(|(_, scan)| scan.revision == crate::sbom::layer::REVISION);
+    scans.into_iter().collect()
 }
 
-/// A site, and what of its receipts cannot be used.
-fn read_site(folder: &Path) -> (Result<SiteRecord, RecordsError>, Vec<RecordsError>) {
-    let mut faults = Vec::new();
-    (site_in(folder.to_owned(), &mut faults), faults)
-}
-
-fn site_in(folder: PathBuf, faults: &mut Vec<RecordsError>) -> Result<SiteRecord, RecordsError> {
+/// Reads as much of a site as is valid, and returns the errors of the rest.
+fn read_site(folder: &Path) -> (SiteRecord, Vec<RecordsError>) {
     let name = folder.file_name().unwrap_or_default().to_string_lossy().into_owned();
-    let path = folder.join(site::FILE);
-    let file = match yaml::read(&path, DocumentKind::Note) {
-        Err(LoadError::Read { source, .. }) if source.kind() == io::ErrorKind::NotFound => SiteFile::default(),
+    let (file, keys, receipts) = Default::default();
+    let mut site = SiteRecord { name, file, keys, receipts, invalid: Vec::new(), folder: folder.to_owned() };
+    let mut errors = Vec::new();
+    if folder.is_symlink() {
+        errors.push(RecordsError::Link { path: folder.to_owned() });
+    } else {
+        site.file = read_site_file(folder.join(site::FILE)).map_err(|error| errors.push(error)).unwrap_or_default();
+        site.keys = read_keys(folder.join(site::KEY)).map_err(|error| errors.push(error)).unwrap_or_default();
+        let paths = files(&folder.join(site::RECEIPTS), |name| name.ends_with(".txt"));
+        let mut paths = paths.map_err(|error| errors.push(error)).unwrap_or_default();
+        let newest = paths.split_off(paths.len().saturating_sub(MOST_RECEIPTS));
+        site.receipts =
+            newest.into_iter().filter_map(|path| read_receipt(path).map_err(|error| errors.push(error)).ok()).collect();
+    }
+    site.invalid = errors.iter().map(RecordsError::doubt).collect();
+    (site, errors)
+}
+
+fn read_site_file(path: PathBuf) -> Result<SiteFile, RecordsError> {
+    match yaml::read(&path, DocumentKind::Note) {
+        Err(LoadError::Read { source, .. }) if source.kind() == io::ErrorKind::NotFound => Ok(SiteFile::default()),
         source => {
             let further = |_: &str| Some("a second document; site.yaml has one".to_owned());
             let checked = source?.check("Site", |_: &SiteFile| Vec::new(), further);
-            checked.map_err(|diagnostics| LoadError::Faulty { path, diagnostics })?
-        }
-    };
-    let path = folder.join(site::KEY);
-    let keys = match disk::read_text(&path, DocumentKind::PublicKeys) {
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Vec::new(),
-        text => {
-            let text = text.map_err(|source| RecordsError::Read { path: path.clone(), source })?;
-            trust::key_list(&text, Namespace::Receipt).map_err(|source| RecordsError::Key { path, source })?
-        }
-    };
-    let mut paths = files(&folder.join(site::RECEIPTS), |name| name.ends_with(".txt"))?;
-    let from = paths.len().saturating_sub(MOST_RECEIPTS);
-    let mut receipts = Vec::new();
-    for path in paths.split_off(from) {
-        match read_receipt(path) {
-            Ok(receipt) => receipts.push(receipt),
-            Err(error) => faults.push(error),
+            Ok(checked.map_err(|diagnostics| LoadError::Faulty { path, diagnostics })?)
         }
     }
-    Ok(SiteRecord { name, file, keys, receipts, folder })
+}
+
+fn read_keys(path: PathBuf) -> Result<Vec<trust::PublicKey>, RecordsError> {
+    match disk::read_text(&path, DocumentKind::PublicKeys) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(Vec::new()),
+        Err(source) => Err(RecordsError::Read { path, source }),
+        Ok(text) => trust::key_list(&text, Namespace::Receipt).map_err(|source| RecordsError::Key { path, source }),
+    }
 }
 
 fn read_receipt(path: PathBuf) -> Result<Filed, RecordsError> {
+    if path.is_symlink() {
+        return Err(RecordsError::Link { path });
+    }
     let text = disk::read_text(&path, DocumentKind::Receipt);
     let text = text.map_err(|source| RecordsError::Read { path: path.clone(), source })?;
     match receipt::read(&text) {
@@ -270,9 +286,9 @@ fn folders(parent: &Path) -> Result<Vec<PathBuf>, RecordsError> {
     entries(parent, |entry| Ok(entry.file_type()?.is_dir()))
 }
 
-/// The plain files in a folder with these names.
+/// Lists the files with these names. Links are listed so that the caller can report them.
 fn files(parent: &Path, wanted: impl Fn(&str) -> bool) -> Result<Vec<PathBuf>, RecordsError> {
-    entries(parent, |entry| Ok(entry.file_type()?.is_file() && entry.file_name().to_str().is_some_and(&wanted)))
+    entries(parent, |entry| Ok(!entry.file_type()?.is_dir() && entry.file_name().to_str().is_some_and(&wanted)))
 }
 
 fn entries(parent: &Path, wanted: impl Fn(&fs::DirEntry) -> io::Result<bool>) -> Result<Vec<PathBuf>, RecordsError> {

@@ -56,6 +56,11 @@ impl ReleaseNote {
         Some(Self { name: inventory.name.clone(), version, application, exported, digest: inventory.whole_digest()? })
     }
 
+    /// Returns the names by which a VEX document may refer to the release itself.
+    pub fn product_names(&self) -> impl Iterator<Item = &str> {
+        [self.name.as_str()].into_iter().chain(self.application.as_deref().filter(|name| *name != self.name))
+    }
+
     /// The name of its folder: plain letters, whatever the manifest says.
     pub fn label(&self) -> String {
         let plain = |letter: char| letter.is_ascii_alphanumeric() || "-_.+".contains(letter);

@@ -7,6 +7,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::release::day;
+use super::verdict::Doubt;
 use crate::cluster::Language;
 use crate::digest::Digest;
 use crate::trust::PublicKey;
@@ -50,6 +51,8 @@ pub struct SiteRecord {
     pub keys: Vec<PublicKey>,
     /// As they lie there, whoever signed them: see [`SiteRecord::signed`].
     pub receipts: Vec<Filed>,
+    /// Its files that cannot be used.
+    pub invalid: Vec<Doubt>,
     pub folder: PathBuf,
 }
 

@@ -29,6 +29,7 @@ mod style;
 mod table;
 mod terminal;
 mod timeline;
+mod vulnerabilities;
 
 use std::error::Error;
 use std::io::{IsTerminal, Write};
@@ -48,11 +49,12 @@ pub use precheck::precheck;
 pub use qr::qr;
 pub use question::{ask, can_ask, confirm, confirmation, host_keys, passphrase};
 pub use registry::{registry_list, registry_repaired, registry_report, registry_status};
-pub use sites::{found_at_sites, notices, site_groups, sites, taken};
+pub use sites::{site_groups, sites, taken};
 pub use status::{status_in_full, status_in_short};
 pub use table::{labelled, table};
 pub use terminal::close;
 pub use timeline::timeline;
+pub use vulnerabilities::{audit_of_bundles, audit_of_sites, found_at_sites, notices};
 
 use crate::event::Events;
 use crate::jobs::{JobError, Kind};

@@ -1,10 +1,8 @@
-//! What a vendor knows of sites: tables, and sentences on what is not known.
+//! A vendor's records of sites, as tables.
 
 use super::table;
 use crate::jobs::sites::export::SiteGroup;
-use crate::jobs::sites::find::{Found, Hit, Reason, Unclear};
 use crate::jobs::sites::list::Row;
-use crate::jobs::sites::notice::Notice;
 use crate::jobs::sites::take::{Kept, TakenFile};
 use crate::language::word;
 use crate::quantity::bytes;
@@ -71,88 +69,6 @@ pub fn taken(taken: &TakenFile) -> String {
         (Kept::Release, false) => {
             say!("{file}: a release that is on record already, {path}", "{file}: 此前已登记的发布，位于 {path}")
         }
-    }
-}
-
-/// The sites that have it, one line for each image; then those of which it is not known, and how many there are.
-pub fn found_at_sites(found: &Found) -> String {
-    let mut text = String::new();
-    if !found.hits.is_empty() {
-        let headers = ["site", "release", "image", "found", "as of", "fixed in"];
-        text = table(&headers, found.hits.iter().flat_map(lines)).trim_end().to_owned() + "\n\n";
-    }
-    for unclear in &found.unclear {
-        text += &(not_known(unclear) + "\n");
-    }
-    if !found.unclear.is_empty() {
-        text.push('\n');
-    }
-    let (affected, sites) = (found.affected, found.sites);
-    let mut names: Vec<&str> = found.unclear.iter().map(|one| one.site.as_str()).collect();
-    names.dedup();
-    let unclear = names.len();
-    text += &say!("{affected} of {sites} sites have it", "{sites} 个现场中有 {affected} 个包含它");
-    if unclear > 0 {
-        text += &say!("; of {unclear} it is not known", "；{unclear} 个无法确定");
-    }
-    if found.hits.is_empty() {
-        text += &say!(
-            "\nkk knows the packages of apk, dpkg, rpm, Java, Python and Node.js. For others, put an SBOM of your build beside sbom.cdx.json.",
-            "\nkk 能识别 apk、dpkg、rpm、Java、Python 和 Node.js 的软件包。其他软件包请把构建时生成的 SBOM 放在 sbom.cdx.json 旁边。"
-        );
-    }
-    text
-}
-
-fn lines(hit: &Hit) -> Vec<[String; 6]> {
-    let mut images: std::collections::BTreeMap<&str, Vec<String>> = std::collections::BTreeMap::new();
-    for one in &hit.found {
-        let thing = format!("{} {}", one.name, one.version).trim_end().to_owned();
-        images.entry(one.image.as_deref().unwrap_or("-")).or_default().push(thing);
-    }
-    let date = day(hit.as_of);
-    let date = if hit.uncertain { format!("{date} ({})", word("uncertain")) } else { date };
-    let release = match hit.result {
-        DeliveryState::Imported => format!("{} ({})", hit.release, word("imported")),
-        _ => hit.release.clone(),
-    };
-    let fixed = hit.fixed.as_ref().map_or_else(|| "-".to_owned(), |fix| fix.release.clone());
-    let line = |(image, things): (&str, Vec<String>)| {
-        [hit.site.clone(), release.clone(), image.to_owned(), things.join(", "), date.clone(), fixed.clone()]
-    };
-    images.into_iter().map(line).collect()
-}
-
-fn not_known(unclear: &Unclear) -> String {
-    let site = printable::value(&unclear.site);
-    let release = unclear.release.as_deref().map(printable::value).unwrap_or_default();
-    match unclear.reason {
-        Reason::NoReceipt => say!("{site}: not known, as it has sent no receipt", "{site}: 无法确定，没有回执"),
-        Reason::OldReceipt => say!(
-            "{site}: not in {release}, but its receipt is old, and it may have another release by now",
-            "{site}: {release} 不包含它，但回执较旧，现场可能已更换版本"
-        ),
-        Reason::UnknownRelease => say!(
-            "{site}: not known, as its release is not on record; kk sites take BUNDLE adds it",
-            "{site}: 无法确定，它的发布没有登记；用 kk sites take BUNDLE 登记"
-        ),
-        Reason::UnknownPackages => say!(
-            "{site}: not known, as not all packages in {release} are on record; kk sites take BUNDLE adds them",
-            "{site}: 无法确定，{release} 的软件包没有全部登记；用 kk sites take BUNDLE 登记"
-        ),
-    }
-}
-
-/// Texts for sites, each under a line with its address.
-pub fn notices(notices: &[Notice]) -> String {
-    let heading = |notice: &Notice| {
-        let contact =
-            if notice.contact.is_empty() { String::new() } else { format!(" ({})", printable::value(&notice.contact)) };
-        format!("==== {}{contact} ====\n\n{}", printable::value(&notice.site), printable::page(&notice.text))
-    };
-    match notices.is_empty() {
-        true => say!("No site needs an advisory.", "没有现场需要公告。"),
-        false => notices.iter().map(heading).collect::<Vec<_>>().join("\n").trim_end().to_owned(),
     }
 }
 

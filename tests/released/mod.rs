@@ -56,6 +56,38 @@ fn folders_of_sites_of_earlier_releases_open() {
     }
 }
 
+/// The sample has one site with two releases, as `tests/released/make-records` writes it.
+#[test]
+fn records_of_an_earlier_release_open_and_clear_no_site() {
+    let folder = opened("4f0cbc98-records");
+    let run = |command: &str| succeeds(&folder, &command.split(' ').collect::<Vec<_>>());
+    let json = |command: &str| serde_json::from_str::<serde_json::Value>(run(command).lines().next().unwrap()).unwrap();
+    assert_eq!(json("sites --output json")[0]["release"], "shop-1");
+
+    // The earlier release gave this answer. Every key is still there, with the same value.
+    let then: serde_json::Value = serde_json::from_slice(&fs::read(folder.path().join("found.json")).unwrap()).unwrap();
+    let now = json("sites find openssl@<3.0.13 --output json");
+    assert_eq!((&now["sites"], &now["affected"]), (&then["sites"], &then["affected"]));
+    for (key, value) in then["hits"][0].as_object().unwrap().iter().filter(|(key, _)| *key != "fixed") {
+        assert_eq!(&now["hits"][0][key], value, "{key}");
+    }
+    assert!(then["hits"][0]["fixed"].is_object() && now["hits"][0]["fixed"].is_null(), "its coverage is not recorded");
+
+    let reasons = || {
+        let found = json("sites find pkg:golang/stdlib --output json");
+        assert_eq!(found["results"]["east-1"], "unknown");
+        found["unclear"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|one| one["reason"].as_str().unwrap().to_owned())
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(reasons(), ["unlistedProducts", "unknownPackages"]);
+    run("sites take shop-1.tar");
+    assert_eq!(reasons(), ["unlistedProducts"]);
+}
+
 /// Bundles, bills of materials and journals of then are of use to a vendor who keeps records now.
 #[test]
 fn records_of_sites_know_earlier_releases() {
@@ -73,7 +105,7 @@ fn records_of_sites_know_earlier_releases() {
         run("sites take imported.txt");
         let kept = fs::read_dir(folder.path().join("releases")).unwrap().next().unwrap().unwrap().path();
         run(&format!("artifact sbom -a bundles/bundle.tar.gz -o {}", kept.join("sbom.cdx.json").display()));
-        assert!(run("sites find files/numbers.txt").contains("1 of 1 sites have it"), "{release}");
+        assert!(run("sites find files/numbers.txt").contains("1 of 1 sites affected"), "{release}");
         // Nothing was written down that could prove them, and nothing is wrong with them.
         let told = run("history -f site/cluster.yaml --verify");
         assert!(told.contains("an earlier kk wrote no digests"), "{release}: {told}");

@@ -1,5 +1,6 @@
 //! `kk artifact …`: the file that crosses the gap.
 
+mod audit;
 mod check;
 mod convert;
 mod diff;
@@ -23,6 +24,7 @@ use crate::jobs::JobError;
 /// Make, check and inspect bundles
 #[derive(Subcommand, Debug)]
 pub enum ArtifactCommand {
+    Audit(audit::Args),
     Check(check::Args),
     Convert(convert::Args),
     Diff(diff::Args),
@@ -45,6 +47,7 @@ pub enum ArtifactCommand {
 
 pub fn run(command: ArtifactCommand) -> Result<(), JobError> {
     match command {
+        ArtifactCommand::Audit(args) => audit::run(args),
         ArtifactCommand::Check(args) => check::run(args),
         ArtifactCommand::Convert(args) => convert::run(args),
         ArtifactCommand::Diff(args) => diff::run(args),

@@ -1,24 +1,28 @@
 //! `kk sites find`
 
-use super::SitesFlag;
+use super::{AdvisoriesFlag, ExitCodeFlag, SitesFlag};
 use crate::cli::{Context, OutputFlag};
 use crate::jobs::JobError;
-use crate::jobs::sites::find::{self, Question};
-use crate::jobs::sites::{self, KnownSites, notice};
+use crate::jobs::sites::survey::Survey;
+use crate::jobs::sites::{self, KnownSites, find, notice, question};
 use crate::ui;
 
-/// Find the sites that run a package, an image or a file
+/// Find the sites that a package, an image or an advisory affects
 ///
-/// Joins the receipts of sites with the packages in the images of their releases. Names the sites of which nobody can say it, too: those
-/// without a receipt, with an old one, or with a release that is not on record.
+/// Each site is affected, not affected, or unknown with the reason. A site is not affected only if its receipts cover all its products
+/// and the package type was cataloged in every image and binary of its releases.
 #[derive(clap::Args, Debug)]
 pub struct Args {
-    /// NAME, NAME@VERSION or 'NAME@>=2.0,<2.15'; a package URL; an image; a SHA-256; or an OSV or CycloneDX VEX file
+    /// NAME, NAME@VERSION or 'NAME@>=2.0,<2.15'; a package URL; an image; a SHA-256; a CVE or GHSA ID; or an OSV, CSAF or VEX file
     #[arg(value_name = "PACKAGE")]
     package: String,
-    /// Print the text of an advisory for each of these sites, in the language of the site
+    /// Print a text for each affected or unknown site, in the language of the site
     #[arg(long)]
     advisory: bool,
+    #[command(flatten)]
+    advisories: AdvisoriesFlag,
+    #[command(flatten)]
+    exit: ExitCodeFlag,
     #[command(flatten)]
     records: SitesFlag,
     #[command(flatten)]
@@ -27,19 +31,15 @@ pub struct Args {
 
 pub fn run(args: Args) -> Result<(), JobError> {
     let context = Context::new(args.output.output)?;
-    let question = Question::read(&args.package)?;
     let records = sites::records(args.records.sites.as_ref())?;
+    let database = question::read(&args.package, &args.advisories.or_of(&records), &context.events)?;
     let known = KnownSites::read(&records, &context.events)?;
-    let found = find::answer(&known, &question, &context.events);
-    if args.advisory {
-        let notices = notice::notices(&found, &known);
-        return match context.json() {
-            true => ui::print_json(&notices),
-            false => ui::print_line(&ui::notices(&notices)),
-        };
+    let found = find::found(&Survey::of(&known, &database, &context.events));
+    match (args.advisory, context.json()) {
+        (true, true) => ui::print_json(&notice::notices(&found, &known))?,
+        (true, false) => ui::print_line(&ui::notices(&notice::notices(&found, &known), &found.tally))?,
+        (false, true) => ui::print_json(&found)?,
+        (false, false) => ui::print_line(&ui::found_at_sites(&found))?,
     }
-    match context.json() {
-        true => ui::print_json(&found),
-        false => ui::print_line(&ui::found_at_sites(&found)),
-    }
+    args.exit.check(&found.tally)
 }

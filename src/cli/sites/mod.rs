@@ -1,6 +1,7 @@
 //! `kk sites …`: what a vendor knows of closed sites.
 
 mod add;
+mod audit;
 mod export;
 mod find;
 mod take;
@@ -13,6 +14,8 @@ use super::report::Lang;
 use super::{Context, OutputFlag};
 use crate::jobs::JobError;
 use crate::jobs::sites::{self, KnownSites, list, page};
+use crate::sites::Records;
+use crate::sites::verdict::Tally;
 use crate::ui;
 
 /// List which sites have which release, from their receipts
@@ -41,6 +44,7 @@ enum Command {
     Add(add::Args),
     Take(take::Args),
     Find(find::Args),
+    Audit(audit::Args),
     Export(Box<export::Args>),
 }
 
@@ -52,11 +56,40 @@ pub struct SitesFlag {
     pub sites: Option<PathBuf>,
 }
 
+/// Where advisories are looked up.
+#[derive(clap::Args, Clone, Debug)]
+struct AdvisoriesFlag {
+    /// Directory, archive or file with OSV, CSAF or VEX advisories; may be repeated [default: advisories/ in the records]
+    #[arg(long, value_name = "PATH")]
+    advisories: Vec<PathBuf>,
+}
+
+impl AdvisoriesFlag {
+    fn or_of(self, records: &Records) -> Vec<PathBuf> {
+        if self.advisories.is_empty() { records.advisories().into_iter().collect() } else { self.advisories }
+    }
+}
+
+/// Lets scripts tell the three results apart.
+#[derive(clap::Args, Clone, Debug)]
+pub(super) struct ExitCodeFlag {
+    /// Exit with code 13 if anything is affected, otherwise with 14 if a result is unknown
+    #[arg(long)]
+    exit_code: bool,
+}
+
+impl ExitCodeFlag {
+    pub(super) fn check(&self, tally: &Tally) -> Result<(), JobError> {
+        if self.exit_code { sites::find::require_not_affected(tally) } else { Ok(()) }
+    }
+}
+
 pub fn run(args: Args) -> Result<(), JobError> {
     match args.command {
         Some(Command::Add(args)) => return add::run(args),
         Some(Command::Take(args)) => return take::run(args),
         Some(Command::Find(args)) => return find::run(args),
+        Some(Command::Audit(args)) => return audit::run(args),
         Some(Command::Export(args)) => return export::run(*args),
         None => {}
     }

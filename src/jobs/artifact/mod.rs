@@ -1,5 +1,6 @@
 //! `kk artifact`: bundles, on both sides of the air gap.
 
+pub mod audit;
 pub mod check;
 pub mod convert;
 mod credential_helper;

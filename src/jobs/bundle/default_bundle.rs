@@ -51,6 +51,16 @@ pub fn find(cluster: &Cluster, events: &Events) -> Result<Vec<PathBuf>, JobError
     Err(if signed { error } else { error.hint("kk artifact import keeps a bundle in the site's store") })
 }
 
+/// Finds the bundle of a delivery where it was, or in the site's store. From the store it has no signature.
+pub fn locate(site: &Site, delivery: &Delivery) -> Result<Option<Vec<PathBuf>>, JobError> {
+    if is_there(delivery) {
+        return Ok(Some(delivery.paths.clone()));
+    }
+    let Some(store) = delta_content::store(&site.bundle_store())? else { return Ok(None) };
+    let path = kept(&store, &delivery.digest).map(|inventory| from_store(&store, inventory, &delivery.digest));
+    Ok(path.transpose()?.map(|path| vec![path]))
+}
+
 /// Whether a bundle is known to bring this release of Kubernetes.
 fn brings(site: &Site, store: Option<&Store>, delivery: &Delivery, version: &str) -> bool {
     let has = |inventory: &Inventory| inventory.versions("kubeadm").contains(&version);

@@ -52,19 +52,53 @@ pub async fn run(options: &ReceiptOptions, events: &Events) -> Result<IssuedRece
     let site = Site::open(&cluster)?;
     let delivery = match &options.application {
         Some(name) => of_application(options, &site, name, events).await?,
-        None => site.deliveries()?.pop().ok_or_else(|| {
-            JobError::new(Kind::Bundle, format!("no bundle was delivered to {} yet", cluster.name))
-                .hint("a delivery is recorded when kk create cluster or kk artifact import has succeeded")
-        })?,
+        None => site.deliveries()?.pop().ok_or_else(|| no_delivery(&cluster))?,
     };
-    let key = match &options.key {
-        Some(path) => keys::signing_key(path, &options.passphrase)?,
-        None => self::key(&cluster, &site, events)?,
-    };
-    let signed = site.sign_receipt(&cluster.name, &delivery, options.application.as_deref(), &key)?;
+    let key = chosen_key(options, &cluster, &site, events)?;
+    issue(&cluster, &site, options.application.as_deref(), delivery, &key)
+}
+
+/// Signs a receipt for each product in the site's records.
+pub fn all(options: &ReceiptOptions, events: &Events) -> Result<Vec<IssuedReceipt>, JobError> {
+    let cluster = options.cluster.read()?;
+    let site = Site::open(&cluster)?;
+    let products =
+        Some(site.products()?).filter(|products| !products.is_empty()).ok_or_else(|| no_delivery(&cluster))?;
+    let key = chosen_key(options, &cluster, &site, events)?;
+    products
+        .into_iter()
+        .map(|(application, delivery)| issue(&cluster, &site, application.as_deref(), delivery, &key))
+        .collect()
+}
+
+fn no_delivery(cluster: &Cluster) -> JobError {
+    JobError::new(Kind::Bundle, format!("no bundle was delivered to {} yet", cluster.name))
+        .hint("a delivery is recorded when kk create cluster or kk artifact import has succeeded")
+}
+
+fn chosen_key(
+    options: &ReceiptOptions,
+    cluster: &Cluster,
+    site: &Site,
+    events: &Events,
+) -> Result<SigningKey, JobError> {
+    match &options.key {
+        Some(path) => keys::signing_key(path, &options.passphrase),
+        None => key(cluster, site, events),
+    }
+}
+
+fn issue(
+    cluster: &Cluster,
+    site: &Site,
+    application: Option<&str>,
+    delivery: Delivery,
+    key: &SigningKey,
+) -> Result<IssuedReceipt, JobError> {
+    let signed = site.sign_receipt(&cluster.name, &delivery, application, key)?;
     let (receipt, public_key) = (signed.compact(), key.public().line());
     let journal = signed.receipt.context.as_ref().and_then(|context| context.journal);
-    Ok(IssuedReceipt { site: cluster.name, delivery, journal, receipt, public_key, signed })
+    Ok(IssuedReceipt { site: cluster.name.clone(), delivery, journal, receipt, public_key, signed })
 }
 
 /// The bundle that the application's ledger names. If the cluster does not answer, the one that it named last.

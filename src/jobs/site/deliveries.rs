@@ -15,7 +15,9 @@ use crate::install::certs::KeyStore;
 use crate::jobs::{JobError, Kind};
 use crate::run::chain;
 use crate::run::history::{self, RunEnd};
-use crate::trust::receipt::{DeliveryState, JournalHead, Receipt, ReceiptContext, SignedReceipt};
+use crate::trust::receipt::{
+    DeliveryState, JournalHead, MOST_OTHERS, ProductId, Receipt, ReceiptContext, SignedReceipt,
+};
 use crate::trust::{SigningKey, SigningKeyError};
 
 const FILE: &str = "deliveries.json";
@@ -157,24 +159,34 @@ impl Site {
     ) -> Result<SignedReceipt, JobError> {
         let journal = self.journal_head()?.map(|digest| JournalHead::of(&digest));
         let signed = u32::try_from(OffsetDateTime::now_utc().unix_timestamp()).unwrap_or_default();
-        let context = Some(ReceiptContext { signed, journal, application: application.map(str::to_owned) });
+        let own = ProductId::of(application, &delivery.digest);
+        let products =
+            self.products()?.into_iter().map(|(application, one)| ProductId::of(application.as_deref(), &one.digest));
+        let others: Vec<ProductId> = products.filter(|id| *id != own).collect();
+        let others = (others.len() <= MOST_OTHERS).then_some(others);
+        let context = Some(ReceiptContext { signed, journal, application: application.map(str::to_owned), others });
         let (digest, seconds, result) = (delivery.digest, delivery.seconds, delivery.result);
         let receipt = Receipt { site: name.to_owned(), digest, seconds, result, context };
         receipt.sign(key).map_err(|source| JobError::internal("the key cannot sign", source))
     }
 
-    /// Receipts for all that the site has now: its platform, a newer one that was only imported, and each application.
-    pub fn all_receipts(&self, name: &str, key: &SigningKey) -> Result<Vec<SignedReceipt>, JobError> {
+    /// Returns all that the site has now: its platform, a newer bundle that was only imported, and each application by name.
+    pub fn products(&self) -> Result<Vec<(Option<String>, Delivery)>, JobError> {
         let mut deliveries = self.deliveries()?;
-        let installed = deliveries.iter().rposition(|one| one.result != DeliveryState::Imported).unwrap_or(0);
-        let imported = deliveries.split_off(installed).into_iter().enumerate();
-        let last = imported.len().saturating_sub(1);
-        let platform = imported.filter(|(at, _)| *at == 0 || *at == last).map(|(_, delivery)| (None, delivery));
-        let applications = self.newest_of_applications()?.into_iter().map(|(name, delivery)| (Some(name), delivery));
+        let imported = deliveries.pop_if(|one| one.result == DeliveryState::Imported);
+        let installed = deliveries.into_iter().rfind(|one| one.result != DeliveryState::Imported);
+        let platform = installed.into_iter().chain(imported).map(|delivery| (None, delivery));
+        Ok(platform
+            .chain(self.newest_of_applications()?.into_iter().map(|(name, delivery)| (Some(name), delivery)))
+            .collect())
+    }
+
+    /// Signs a receipt for each product.
+    pub fn all_receipts(&self, name: &str, key: &SigningKey) -> Result<Vec<SignedReceipt>, JobError> {
         let sign = |(application, delivery): (Option<String>, Delivery)| {
             self.sign_receipt(name, &delivery, application.as_deref(), key)
         };
-        platform.chain(applications).map(sign).collect()
+        self.products()?.into_iter().map(sign).collect()
     }
 
     /// The digest of the last line of the site's journals.

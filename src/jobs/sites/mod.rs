@@ -1,12 +1,16 @@
 //! `kk sites …`: who has which release, and who runs which package. On the connected side, from the records of a vendor.
 
 pub mod add;
+pub mod audit;
 pub mod export;
 pub mod find;
 pub mod keep;
 pub mod list;
 pub mod notice;
 pub mod page;
+pub mod question;
+pub mod reason;
+pub mod survey;
 pub mod take;
 #[cfg(test)]
 mod tests;
@@ -46,7 +50,7 @@ pub struct KnownSites {
 }
 
 impl KnownSites {
-    /// Reads it. Files that cannot be used are told of, and left out.
+    /// Reads it. Files that cannot be used are reported as warnings.
     pub fn read(records: &Records, events: &Events) -> Result<Self, JobError> {
         let (sites, releases) = (records.sites().map_err(failed)?, records.releases().map_err(failed)?);
         for fault in sites.faults.into_iter().chain(releases.faults) {

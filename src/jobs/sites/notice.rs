@@ -1,14 +1,15 @@
-//! The text that tells a site of a flaw in what it runs, in the language of the site. Pure.
+//! The text that tells a site of a vulnerability, in the language of the site. Pure.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use super::KnownSites;
-use super::find::{Found, Hit};
+use super::find::{Found, Hit, Named};
+use super::survey::Unclear;
+use super::{KnownSites, reason};
 use crate::cluster::Language;
 use crate::quantity;
-use crate::sites::SiteFile;
-use crate::sites::advisory::Named;
+use crate::sites::SiteRecord;
 use crate::sites::release::day;
+use crate::sites::verdict::Verdict;
 use crate::trust::receipt::DeliveryState;
 
 /// A text for one site.
@@ -17,49 +18,73 @@ use crate::trust::receipt::DeliveryState;
 pub struct Notice {
     pub site: String,
     pub contact: String,
+    /// Affected or unknown.
+    pub result: Verdict,
     pub text: String,
 }
 
-/// One for each site that has what was found.
+/// Only this many advisories are named to a site whose result is unknown.
+const MOST_NAMED: usize = 20;
+
+/// Writes a text for each site that is affected or unknown.
 pub fn notices(found: &Found, known: &KnownSites) -> Vec<Notice> {
-    let mut sites: BTreeMap<&str, Vec<&Hit>> = BTreeMap::new();
-    for hit in &found.hits {
-        sites.entry(&hit.site).or_default().push(hit);
-    }
-    let files: BTreeMap<&str, &SiteFile> = known.sites.iter().map(|site| (site.name.as_str(), &site.file)).collect();
-    let notice = |(site, hits): (&str, Vec<&Hit>)| {
-        let file = files.get(site)?;
-        let text = match file.language {
-            Language::English => english(site, &hits, &found.advisories),
-            Language::Chinese => chinese(site, &hits, &found.advisories),
+    let mut sites: BTreeMap<&str, (Vec<&Hit>, Vec<&Unclear>)> = BTreeMap::new();
+    found.hits.iter().for_each(|hit| sites.entry(&hit.site).or_default().0.push(hit));
+    found.unclear.iter().for_each(|one| sites.entry(&one.site).or_default().1.push(one));
+    let notice = |site: &SiteRecord| {
+        let (hits, unclear) = sites.get(site.name.as_str())?;
+        let text = match site.file.language {
+            Language::English => english(&site.name, hits, &found.advisories),
+            Language::Chinese => chinese(&site.name, hits, &found.advisories),
         };
-        Some(Notice { site: site.to_owned(), contact: file.contact.clone(), text })
+        let result = if hits.is_empty() { Verdict::Unknown } else { Verdict::Affected };
+        let text = text + &unknown(result, unclear, site.file.language);
+        Some(Notice { site: site.name.clone(), contact: site.file.contact.clone(), result, text })
     };
-    sites.into_iter().filter_map(notice).collect()
+    known.sites.iter().filter_map(notice).collect()
 }
 
-/// The advisories that concern one of these, each on a line.
+/// Lists the advisories that affect these releases; without any, those that were searched for.
 fn concerned(hits: &[&Hit], advisories: &[Named], colon: &str) -> String {
-    let concerned = advisories.iter().filter(|named| hits.iter().any(|hit| hit.advisories.contains(&named.id)));
+    let affecting: BTreeSet<&String> = hits.iter().flat_map(|hit| &hit.advisories).collect();
+    let concerned = advisories.iter().filter(|named| hits.is_empty() || affecting.contains(&named.id));
     let line = |named: &Named| match named.summary.is_empty() {
         true => format!("{}\n", named.id),
         false => format!("{}{colon}{}\n", named.id, named.summary),
     };
-    concerned.map(line).collect()
+    concerned.take(if hits.is_empty() { MOST_NAMED } else { usize::MAX }).map(line).collect()
 }
 
-/// What was found, with the images that it is in.
+/// Lists the packages, each with the images and files that contain it.
 fn things(hit: &Hit, within: impl Fn(&str, &str) -> String) -> String {
-    let mut images: BTreeMap<String, Vec<&str>> = BTreeMap::new();
+    let mut packages: BTreeMap<String, Vec<&str>> = BTreeMap::new();
     for one in &hit.found {
-        let thing = format!("{} {}", one.name, one.version).trim_end().to_owned();
-        images.entry(thing).or_default().extend(one.image.as_deref());
+        packages.entry(one.package()).or_default().extend(one.place());
     }
-    let line = |(thing, images): (String, Vec<&str>)| match images.is_empty() {
-        true => format!("  - {thing}\n"),
-        false => format!("  - {}\n", within(&thing, &images.join(", "))),
+    let line = |(package, places): (String, Vec<&str>)| match places.is_empty() {
+        true => format!("  - {package}\n"),
+        false => format!("  - {}\n", within(&package, &places.join(", "))),
     };
-    images.into_iter().map(line).collect()
+    packages.into_iter().map(line).collect()
+}
+
+fn unknown(result: Verdict, unclear: &[&Unclear], language: Language) -> String {
+    if unclear.is_empty() {
+        return String::new();
+    }
+    let heading = match (language, result) {
+        (Language::English, Verdict::Affected) => "Other parts of this site may be affected too:",
+        (Language::English, _) => "We cannot tell yet whether this site is affected:",
+        (Language::Chinese, Verdict::Affected) => "贵现场的其他部分也可能受影响：",
+        (Language::Chinese, _) => "目前无法确定贵现场是否受影响：",
+    };
+    let request = match language {
+        _ if !unclear.iter().any(|one| reason::needs_receipts(one.doubt.reason)) => "",
+        Language::English => "Please send us the output of kk receipt --all.\n",
+        Language::Chinese => "请把 kk receipt --all 的输出发给我们。\n",
+    };
+    let reasons: String = unclear.iter().map(|one| format!("  - {}\n", reason::describe(one, language))).collect();
+    format!("\n{heading}\n{reasons}{request}")
 }
 
 fn english(site: &str, hits: &[&Hit], advisories: &[Named]) -> String {
@@ -77,7 +102,7 @@ fn english(site: &str, hits: &[&Hit], advisories: &[Named]) -> String {
                     .unwrap_or_default();
                 format!("It is fixed in {}. Please upgrade.{delta}\n", fix.release)
             }
-            None => "There is no release without it yet. You will hear from us.\n".to_owned(),
+            None => "No release is known to fix it yet. You will hear from us.\n".to_owned(),
         };
         if hit.uncertain {
             text +=
@@ -99,7 +124,7 @@ fn chinese(site: &str, hits: &[&Hit], advisories: &[Named]) -> String {
                 let delta = fix.delta.map(|bytes| format!("增量包约 {}。", quantity::bytes(bytes))).unwrap_or_default();
                 format!("{} 已修复该问题，请升级。{delta}\n", fix.release)
             }
-            None => "目前还没有修复该问题的版本，我们会另行通知。\n".to_owned(),
+            None => "目前还没有确认已修复该问题的版本，我们会另行通知。\n".to_owned(),
         };
         if hit.uncertain {
             text += "我们掌握的信息较旧。请重新出具回执（kk receipt），已经升级的现场也请出具。\n";

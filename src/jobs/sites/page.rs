@@ -10,10 +10,10 @@ use minijinja::{Error, context};
 use serde::Serialize;
 use time::UtcOffset;
 
-use super::KnownSites;
-use super::find::{self, Found};
 use super::list::{self, Row};
+use super::survey::{Survey, SurveyedSite};
 use super::texts::texts;
+use super::{KnownSites, question, reason};
 use crate::cluster::Language;
 use crate::digest::Digest;
 use crate::disk::FileAccess;
@@ -21,7 +21,9 @@ use crate::event::Events;
 use crate::jobs::{JobError, files, html};
 use crate::quantity;
 use crate::sites::Records;
+use crate::sites::advisory::{Advisory, Severity};
 use crate::sites::release::day;
+use crate::sites::verdict::{Tally, Verdict};
 use crate::trust::receipt::DeliveryState;
 
 const TEMPLATE: &str = include_str!("page.html");
@@ -30,6 +32,10 @@ const SCRIPT: &str = include_str!("../artifact/sbom/filter.js");
 
 /// So many products have a column of their own.
 const COLUMNS: usize = 4;
+/// The row of a site names at most this many advisories.
+const MOST_OF_SITE: usize = 10;
+/// Of the advisories that affect no site for certain, only this many have a row.
+const MOST_UNKNOWN: usize = 100;
 
 /// What the page says.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -43,6 +49,10 @@ pub(super) struct Model {
     pub sites: Vec<SiteLine>,
     pub releases: Vec<Used>,
     pub advisories: Vec<Open>,
+    /// Further advisories whose only results are unknown.
+    pub more_advisories: usize,
+    /// How many advisories were checked.
+    pub checked: usize,
     pub overdue: usize,
 }
 
@@ -58,9 +68,13 @@ pub(super) struct SiteLine {
     pub overdue: bool,
     pub support_until: String,
     pub has_ended: bool,
+    /// `None` if there are no advisories.
+    pub result: Option<Verdict>,
+    /// The most severe ones that affect it, and the number of the others.
     pub advisories: Vec<String>,
-    /// Whether it cannot be told if an advisory concerns it.
-    pub unclear: bool,
+    pub more_advisories: usize,
+    /// Why results are unknown.
+    pub reasons: Vec<String>,
 }
 
 /// A release that a site has.
@@ -86,13 +100,13 @@ pub(super) struct Used {
     pub sites: usize,
 }
 
-/// An advisory that concerns a site.
+/// An advisory that affects a site, or may.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub(super) struct Open {
     pub id: String,
     pub summary: String,
-    pub affected: usize,
-    pub unclear: usize,
+    pub severity: Severity,
+    pub tally: Tally,
 }
 
 /// Writes the page, and gives its place.
@@ -104,8 +118,10 @@ pub fn write(
     events: &Events,
 ) -> Result<PathBuf, JobError> {
     let path = files::look_at_output(path)?.path;
-    let advisories = find::open_advisories(records, known, events)?;
-    let page = render(&model(known, &advisories), language);
+    let database = question::load_any(records.advisories().as_slice(), events)?;
+    let survey =
+        (!database.advisories.is_empty() || !database.skipped.is_empty()).then(|| Survey::of(known, &database, events));
+    let page = render(&model(known, survey.as_ref(), language), language);
     let page = page.map_err(|error| JobError::internal("the page cannot be rendered", error))?;
     files::write_whole(&path, page.as_bytes(), FileAccess::Private)?;
     Ok(path)
@@ -135,19 +151,16 @@ fn level(age: i64) -> &'static str {
 }
 
 /// Puts together what the page says.
-pub(super) fn model(known: &KnownSites, advisories: &[Found]) -> Model {
+pub(super) fn model(known: &KnownSites, survey: Option<&Survey<'_>>, language: Language) -> Model {
     let rows = list::rows(known);
     let (products, has_others) = products(&rows);
     let mut by_site: BTreeMap<&str, Vec<&Row>> = BTreeMap::new();
     rows.iter().for_each(|row| by_site.entry(&row.site).or_default().push(row));
-    let mut concerned: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
-    for hit in advisories.iter().flat_map(|found| &found.hits) {
-        concerned.entry(&hit.site).or_default().extend(hit.advisories.iter().map(String::as_str));
-    }
-    let unclear: BTreeSet<&str> =
-        advisories.iter().flat_map(|found| &found.unclear).map(|one| one.site.as_str()).collect();
     let today = day(known.now);
-    let line = |site: &crate::sites::SiteRecord| {
+    let line = |(index, site): (usize, &crate::sites::SiteRecord)| {
+        let surveyed = survey.and_then(|survey| Some((survey, survey.sites.get(index)?)));
+        let affecting = surveyed.map(|(survey, site)| affecting(survey, site)).unwrap_or_default();
+        let unclear = surveyed.map(|(survey, site)| survey.unclear(site)).unwrap_or_default();
         let rows = by_site.get(site.name.as_str()).map(Vec::as_slice).unwrap_or_default();
         let column = |wanted: Option<&String>| {
             rows.iter()
@@ -169,11 +182,13 @@ pub(super) fn model(known: &KnownSites, advisories: &[Found]) -> Model {
             overdue: rows.iter().any(|row| row.overdue),
             support_until: until.to_owned(),
             has_ended: !until.is_empty() && until < today.as_str(),
-            advisories: concerned.get(site.name.as_str()).into_iter().flatten().map(|id| (*id).to_owned()).collect(),
-            unclear: unclear.contains(site.name.as_str()),
+            result: surveyed.map(|(survey, site)| survey.verdict(site)),
+            advisories: affecting.iter().take(MOST_OF_SITE).map(|advisory| advisory.title()).collect(),
+            more_advisories: affecting.len().saturating_sub(MOST_OF_SITE),
+            reasons: unclear.iter().map(|one| reason::describe(one, language)).collect(),
         }
     };
-    let mut sites: Vec<SiteLine> = known.sites.iter().map(line).collect();
+    let mut sites: Vec<SiteLine> = known.sites.iter().enumerate().map(line).collect();
     // Somebody has to write to these.
     sites.sort_by_key(|site| !(site.overdue || site.has_ended));
     let used = |label: &str| {
@@ -189,6 +204,10 @@ pub(super) fn model(known: &KnownSites, advisories: &[Found]) -> Model {
         level: level(super::days(release.note.exported, known.now)),
         sites: used(&release.label),
     };
+    let mut advisories = survey.map(open).unwrap_or_default();
+    let shown = advisories.iter().filter(|one| one.tally.affected > 0).count() + MOST_UNKNOWN;
+    let more_advisories = advisories.len().saturating_sub(shown);
+    advisories.truncate(shown);
     Model {
         made: quantity::moment(known.now),
         kk: env!("CARGO_PKG_VERSION").into(),
@@ -197,7 +216,9 @@ pub(super) fn model(known: &KnownSites, advisories: &[Found]) -> Model {
         has_others,
         sites,
         releases: known.releases.iter().rev().map(release).filter(|release| release.sites > 0).collect(),
-        advisories: advisories.iter().flat_map(open).collect(),
+        advisories,
+        more_advisories,
+        checked: survey.map_or(0, |survey| survey.database.advisories.len()),
     }
 }
 
@@ -225,13 +246,27 @@ fn cell(row: &Row) -> Cell {
     }
 }
 
-/// Advisories of a file that concern a site, or may.
-fn open(found: &Found) -> Vec<Open> {
-    let unclear = found.unclear.iter().map(|one| &one.site).collect::<BTreeSet<_>>().len();
-    let one = |named: &crate::sites::advisory::Named| {
-        let hits = found.hits.iter().filter(|hit| hit.advisories.contains(&named.id));
-        let affected = hits.map(|hit| &hit.site).collect::<BTreeSet<_>>().len();
-        Open { id: named.id.clone(), summary: named.summary.clone(), affected, unclear }
+/// Returns the advisories that affect a site, the most severe first.
+fn affecting<'a>(survey: &Survey<'a>, site: &SurveyedSite<'a>) -> Vec<&'a Advisory> {
+    let indices: BTreeSet<usize> =
+        survey.held(site).flat_map(|(_, release)| release.answer.matches.keys().copied()).collect();
+    let mut advisories: Vec<&Advisory> =
+        indices.into_iter().filter_map(|index| survey.database.advisories.get(index)).collect();
+    advisories.sort_by_key(|advisory| std::cmp::Reverse(advisory.severity));
+    advisories
+}
+
+/// Returns the advisories that affect a site, then those that may, each by severity.
+fn open(survey: &Survey<'_>) -> Vec<Open> {
+    let all =
+        survey.database.advisories.iter().zip(survey.tallies()).filter(|(_, tally)| tally.not_affected < tally.sites);
+    let row = |(one, tally): (&Advisory, Tally)| Open {
+        id: one.title(),
+        summary: one.summary.clone(),
+        severity: one.severity,
+        tally,
     };
-    found.advisories.iter().map(one).filter(|one| one.affected > 0).collect()
+    let mut open: Vec<Open> = all.map(row).collect();
+    open.sort_by_key(|one| (one.tally.affected == 0, std::cmp::Reverse(one.severity)));
+    open
 }

@@ -16,8 +16,15 @@ mod plain;
 #[cfg(test)]
 mod tests;
 
+use std::borrow::Cow;
 use std::cmp::Ordering;
 use std::str::FromStr;
+
+/// The prefix of a version whose epoch is not known. It compares as if it had the epoch of the other version.
+pub const ANY_EPOCH: &str = "*:";
+
+/// Only this many versions are sorted.
+const MOST_SORTED: usize = 10_000;
 
 /// Compares versions as the manager of these packages does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -45,7 +52,7 @@ impl VersionOrder {
         }
     }
 
-    /// Total, also over versions that break the rules of their type.
+    /// Versions that break the rules of their type are compared number by number.
     pub fn compare(self, one: &str, other: &str) -> Ordering {
         let (one, other) = (one.trim(), other.trim());
         let compared = match self {
@@ -73,12 +80,35 @@ impl VersionOrder {
         }
     }
 
-    /// The version of a package as somebody would write it who wrote `limit`: people leave out epochs, and say `5.2` for `1:5.2-3`.
-    pub fn as_in<'a>(self, version: &'a str, limit: &str) -> &'a str {
-        match (epoch(version), epoch(limit)) {
-            (Some((_, rest)), None) if matches!(self, Self::Deb | Self::Rpm) => rest,
-            _ => version,
+    /// Aligns the epoch of a package's version with `limit`: people leave out epochs, and write `5.2` for `1:5.2-3`.
+    pub fn as_in<'a>(self, version: &'a str, limit: &str) -> Cow<'a, str> {
+        match (version.strip_prefix(ANY_EPOCH), epoch(version), epoch(limit)) {
+            (Some(rest), _, Some((epoch, _))) => format!("{epoch}:{rest}").into(),
+            (Some(rest), ..) => rest.into(),
+            (None, Some((_, rest)), None) if matches!(self, Self::Deb | Self::Rpm) => rest.into(),
+            _ => version.into(),
         }
+    }
+
+    /// Whether a version has a place in the order. `(devel)`, `UNKNOWN` and `${project.version}` have none.
+    pub fn is_comparable(self, version: &str) -> bool {
+        let version = version.trim().trim_start_matches("go").trim_start_matches(['v', 'V']);
+        version.starts_with(|first: char| first.is_ascii_digit()) || self == Self::Rpm && !version.is_empty()
+    }
+
+    /// Sorts stably by version. Returns `None` for too many versions.
+    ///
+    /// Valid and invalid versions together have no total order, on which `sort_by` may panic.
+    pub fn sorted<T>(self, items: Vec<T>, version: impl Fn(&T) -> &str) -> Option<Vec<T>> {
+        if items.len() > MOST_SORTED {
+            return None;
+        }
+        let mut sorted: Vec<T> = Vec::with_capacity(items.len());
+        for item in items {
+            let index = sorted.partition_point(|other| self.compare(version(other), version(&item)).is_le());
+            sorted.insert(index, item);
+        }
+        Some(sorted)
     }
 }
 
@@ -98,6 +128,15 @@ fn parsed<T>(
     Some(compare(&parse(one)?, &parse(other)?))
 }
 
+/// Also accepts `1.22`, and the versions of Go: `go1.22.1`, `go1.21rc2`.
 fn semantic(version: &str) -> Option<semver::Version> {
-    semver::Version::parse(version.strip_prefix('v').unwrap_or(version)).ok()
+    let version = version.split(' ').next()?.trim_start_matches("go").trim_start_matches('v');
+    let (numbers, rest) =
+        version.split_at(version.find(|one: char| !one.is_ascii_digit() && one != '.').unwrap_or(version.len()));
+    let zeros = ".0".repeat(2usize.saturating_sub(numbers.matches('.').count()));
+    let rest = match ["beta", "rc"].iter().find_map(|word| Some((word, rest.strip_prefix(word)?))) {
+        Some((word, number)) => format!("-{word}.{number}"),
+        None => rest.to_owned(),
+    };
+    semver::Version::parse(&format!("{numbers}{zeros}{rest}")).ok()
 }

@@ -4,7 +4,7 @@
 //! name; then 64 bytes of an ed25519 signature over all of that, made as openssh PROTOCOL.sshsig says for the namespace
 //! `kk-receipt` and SHA-512. Version 2 has between the digest and the name: when it was signed (4), and the first bytes of the
 //! journal's head (16, zero where there is no journal); and behind the name the length (1) and the name of the application, empty for the
-//! platform. As text, see [`note`].
+//! platform. Version 3 appends the number (1) of the site's other products and their IDs (4 each). As text, see [`note`].
 
 mod note;
 mod symbols;
@@ -23,7 +23,13 @@ use super::signing_key::{SigningKey, SigningKeyError};
 use crate::digest::{Digest, to_hex};
 
 /// The newest version of receipts, which this `kk` writes.
-const VERSION: u8 = 2;
+const VERSION: u8 = 3;
+
+/// The version without a list of products.
+const SECOND: u8 = 2;
+
+/// A receipt has room for this many other products.
+pub const MOST_OTHERS: usize = 32;
 
 /// The first version, which says less: see [`ReceiptContext`].
 const FIRST: u8 = 1;
@@ -94,6 +100,22 @@ pub struct ReceiptContext {
     pub journal: Option<JournalHead>,
     /// The application that the bundle belongs to, by its name at the site; `None` for the platform.
     pub application: Option<String>,
+    /// All other products of the site. `None` before version 3, and if there are more than [`MOST_OTHERS`].
+    pub others: Option<Vec<ProductId>>,
+}
+
+/// Identifies the platform or an application together with its bundle. It is short because receipts are typed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct ProductId([u8; 4]);
+
+impl ProductId {
+    pub fn of(application: Option<&str>, bundle: &Digest) -> Self {
+        let mut id = [0; 4];
+        id.copy_from_slice(
+            &Digest::of(format!("{}@{bundle}", application.unwrap_or_default()).as_bytes()).bytes()[..4],
+        );
+        Self(id)
+    }
 }
 
 /// The first bytes of the digest of a journal's last line. That line names the digest of the one before, and so on: who changes a
@@ -147,6 +169,11 @@ impl Receipt {
         Ok(SignedReceipt { receipt: self, signature })
     }
 
+    /// The product that it is about.
+    pub fn product(&self) -> ProductId {
+        ProductId::of(self.context.as_ref().and_then(|context| context.application.as_deref()), &self.digest)
+    }
+
     /// What is signed.
     fn to_bytes(&self) -> Vec<u8> {
         let result = match self.result {
@@ -154,7 +181,9 @@ impl Receipt {
             DeliveryState::Installed => 2,
             DeliveryState::Upgraded => 3,
         };
-        let mut bytes = vec![if self.context.is_some() { VERSION } else { FIRST }, result];
+        let others = self.context.as_ref().and_then(|context| context.others.as_ref());
+        let version = if others.is_some() { VERSION } else { self.context.as_ref().map_or(FIRST, |_| SECOND) };
+        let mut bytes = vec![version, result];
         bytes.extend(self.seconds.to_be_bytes());
         bytes.extend(self.digest.bytes());
         if let Some(context) = &self.context {
@@ -164,6 +193,10 @@ impl Receipt {
         put_name(&mut bytes, &self.site);
         if let Some(context) = &self.context {
             put_name(&mut bytes, context.application.as_deref().unwrap_or_default());
+        }
+        if let Some(others) = others {
+            bytes.push(others.len() as u8);
+            bytes.extend(others.iter().flat_map(|id| id.0));
         }
         bytes
     }
@@ -186,14 +219,19 @@ impl Receipt {
                 let (signed, head) = added.split_at_checked(4)?;
                 let head: [u8; HEAD] = head.try_into().ok()?;
                 let journal = (head != [0; HEAD]).then_some(JournalHead(head));
-                Some(ReceiptContext { signed: u32::from_be_bytes(signed.try_into().ok()?), journal, application: None })
+                Some(ReceiptContext {
+                    signed: u32::from_be_bytes(signed.try_into().ok()?),
+                    journal,
+                    ..ReceiptContext::default()
+                })
             }
         };
         let site = take_name(&mut rest).filter(|name| !name.is_empty())?;
         let context = match context {
             Some(context) => {
                 let application = Some(take_name(&mut rest)?).filter(|name| !name.is_empty());
-                Some(ReceiptContext { application, ..context })
+                let others = if fixed.first() == Some(&VERSION) { Some(take_products(&mut rest)?) } else { None };
+                Some(ReceiptContext { application, others, ..context })
             }
             None => None,
         };
@@ -206,6 +244,13 @@ fn put_name(bytes: &mut Vec<u8>, name: &str) {
     let name = name.get(..LONGEST_NAME).unwrap_or(name);
     bytes.push(name.len() as u8);
     bytes.extend(name);
+}
+
+fn take_products(rest: &mut &[u8]) -> Option<Vec<ProductId>> {
+    let (count, after) = rest.split_first().filter(|(count, _)| usize::from(**count) <= MOST_OTHERS)?;
+    let (ids, after) = after.split_at_checked(4 * usize::from(*count))?;
+    *rest = after;
+    Some(ids.as_chunks().0.iter().copied().map(ProductId).collect())
 }
 
 /// A name with its length before it; `None` where it has letters that no name has.
@@ -231,7 +276,7 @@ impl SignedReceipt {
 
     fn parse(bytes: &[u8]) -> Result<Self, ReceiptError> {
         match bytes.first() {
-            Some(&(FIRST | VERSION)) => {}
+            Some(&(FIRST..=VERSION)) => {}
             Some(&found) => return Err(ReceiptError::Version { found }),
             None => return Err(ReceiptError::Malformed),
         }

@@ -12,7 +12,7 @@ fn receipt(site: &str) -> Receipt {
 
 fn context(application: Option<&str>) -> ReceiptContext {
     let journal = Some(JournalHead::of(&Digest::of(b"a line")));
-    ReceiptContext { signed: 1_796_000_000, journal, application: application.map(str::to_owned) }
+    ReceiptContext { signed: 1_796_000_000, journal, application: application.map(str::to_owned), others: None }
 }
 
 fn signed(site: &str) -> (SignedReceipt, SigningKey) {
@@ -53,6 +53,20 @@ fn the_form_is_fixed() {
      8  MPJTB 9D5MP JTB9D 5MPJT  9K
      9  B9D5M PJTB9 D5MPG  2S
     ");
+}
+
+#[test]
+fn the_longest_list_of_products_fits_into_a_note_and_is_signed() {
+    use crate::trust::receipt::{LONGEST_NAME, MOST_OTHERS, ProductId};
+    let (key, name) = (SigningKey::generate("site").unwrap(), "x".repeat(LONGEST_NAME));
+    let others = Some((0..MOST_OTHERS).map(|number| ProductId::of(None, &Digest::of(&[number as u8]))).collect());
+    let signed = Receipt { context: Some(ReceiptContext { others, ..context(Some(&name)) }), ..receipt(&name) }
+        .sign(&key)
+        .unwrap();
+    let mut typed = read(&signed.lines()).unwrap();
+    assert_eq!(typed, signed);
+    typed.receipt.context.as_mut().unwrap().others = Some(Vec::new());
+    assert!(typed.check(key.public()).is_err());
 }
 
 #[test]
@@ -179,7 +193,7 @@ fn another_sites_key_and_a_changed_receipt_are_refused() {
         let refused = SignedReceipt::parse(&changed).map_or(true, |receipt| receipt.check(key.public()).is_err());
         assert!(refused, "byte {at}");
     }
-    assert!(SignedReceipt::parse(&[3; 200]).unwrap_err().to_string().contains("version 3"));
+    assert!(SignedReceipt::parse(&[4; 200]).unwrap_err().to_string().contains("version 4"));
 }
 
 #[test]

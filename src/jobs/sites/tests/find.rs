@@ -6,7 +6,7 @@ use serde_json::Value;
 use super::*;
 
 #[test]
-fn a_flaw_in_a_shared_layer_is_found_at_the_right_sites_and_no_others() {
+fn a_vulnerability_in_a_shared_layer_is_found_at_the_right_sites_and_no_others() {
     let world = log4j();
     let expected: Vec<String> = ["east-1", "east-2"]
         .iter()
@@ -17,25 +17,26 @@ fn a_flaw_in_a_shared_layer_is_found_at_the_right_sites_and_no_others() {
     {
         let found = world.find(text);
         assert_eq!(told(&found), expected, "{text}");
-        assert_eq!((found.affected, found.sites), (2, 6));
-        let unclear: Vec<(&str, Reason)> = found.unclear.iter().map(|one| (one.site.as_str(), one.reason)).collect();
+        assert_eq!((found.tally.affected, found.tally.not_affected, found.tally.unknown), (2, 1, 3));
+        let unclear: Vec<(&str, Reason)> =
+            found.unclear.iter().map(|one| (one.site.as_str(), one.doubt.reason)).collect();
         let doubts =
             [("south-1", Reason::NoReceipt), ("west-1", Reason::OldReceipt), ("west-2", Reason::UnknownRelease)];
         assert_eq!(unclear, doubts);
         let fix = found.hits[0].fixed.clone().unwrap();
         assert_eq!((fix.release.as_str(), fix.delta), ("shop-2026.12.0", Some((1 << 20) + 5000)));
     }
-    assert_eq!(told(&world.find("log4j-core")), [""; 0]);
-    assert_eq!(world.find("libc6").affected, 4);
-    assert_eq!(world.find("shop/db").affected, 4);
+    assert_eq!(world.find("log4j-core").tally.unknown, 6, "no release has this name");
+    assert_eq!(world.find("libc6").tally.affected, 4);
+    assert_eq!(world.find("shop/db").tally.affected, 4);
 }
 
 #[test]
 fn a_layer_is_found_by_its_digest() {
     let mut world = log4j();
-    let flawed = world.layer(&[FLAWED]);
+    let vulnerable = world.layer(&[VULNERABLE]);
     let images: Vec<Option<String>> =
-        world.find(&flawed.to_string()).hits[0].found.iter().map(|one| one.image.clone()).collect();
+        world.find(&vulnerable.to_string()).hits[0].found.iter().map(|one| one.image.clone()).collect();
     assert_eq!(images, ["shop/api:1", "shop/cart:1", "shop/jobs:1"].map(|image| Some(image.to_owned())));
 }
 
@@ -80,7 +81,7 @@ fn plainly(world: &World, has: &BTreeMap<String, Digest>, name: &str, below: Opt
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 24, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 24, rng_seed: proptest::test_runner::RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     /// Releases, images and layers by chance; the answers are those of a plain search.
     #[test]
@@ -95,7 +96,8 @@ proptest! {
         let mut world = World::new();
         let digests: Vec<Digest> = layers.iter().map(|packages| {
             let packages: Vec<(&str, String)> = packages.iter().map(|(name, version)| (NAMES[*name], format!("{version}.1-1"))).collect();
-            let packages: Vec<(&str, &str, &str)> = packages.iter().map(|(name, version)| (*name, *name, version.as_str())).collect();
+            let packages = packages.iter().map(|(name, version)| (*name, *name, version.as_str()));
+            let packages: Vec<(&str, &str, &str)> = packages.chain([("base-files", "base-files", "12")]).collect();
             world.layer(&packages)
         }).collect();
         let exported: Vec<Digest> = releases.iter().enumerate().map(|(number, images)| {
@@ -118,6 +120,6 @@ proptest! {
         let range = below.map(|below| format!("@<{below}")).unwrap_or_default();
         let found = world.find(&format!("{name}{range}"));
         prop_assert_eq!(told(&found).into_iter().collect::<BTreeSet<_>>(), plainly(&world, &has, name, below));
-        prop_assert!(found.unclear.is_empty());
+        prop_assert!(found.unclear.iter().all(|one| one.doubt.reason == Reason::UnknownName), "{:?}", found.unclear);
     }
 }

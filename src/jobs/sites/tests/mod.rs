@@ -7,12 +7,14 @@ mod notice;
 mod page;
 mod scale;
 mod take;
+mod verdicts;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
-use super::KnownSites;
-use super::find::{Found, Question, Reason};
+use super::find::Found;
+use super::survey::Survey;
+use super::{KnownSites, question};
 use crate::bundle::Inventory;
 use crate::bundle::inventory::{Blob, Entry, FORMAT, PlainFile};
 use crate::cluster::Language;
@@ -23,9 +25,10 @@ use crate::sbom::layer::{LayerFile as FoundInLayer, LayerScan};
 use crate::sbom::release::OsRelease as System;
 use crate::sbom::{self, Family, Package, Scans};
 use crate::sites::release::{BILL, INVENTORY, ReleaseNote};
+use crate::sites::verdict::Reason;
 use crate::sites::{Records, site};
 use crate::trust::SigningKey;
-use crate::trust::receipt::{DeliveryState, Receipt, ReceiptContext, SignedReceipt};
+use crate::trust::receipt::{DeliveryState, ProductId, Receipt, ReceiptContext, SignedReceipt};
 
 const DAY: i64 = 86_400;
 const NOW: i64 = 1_796_000_000;
@@ -139,6 +142,7 @@ impl World {
             signed: signed as u32,
             journal: None,
             application: Some("shop".into()),
+            others: Some(Vec::new()),
         });
         Receipt { site: site.into(), digest, seconds: delivered as u32, result, context }
             .sign(&self.keys[site])
@@ -162,7 +166,8 @@ impl World {
     }
 
     fn find(&self, text: &str) -> Found {
-        super::find::answer(&self.known(), &Question::read(text).unwrap(), &event::silent())
+        let database = question::read(text, self.records.advisories().as_slice(), &event::silent()).unwrap();
+        super::find::found(&Survey::of(&self.known(), &database, &event::silent()))
     }
 }
 
@@ -178,17 +183,17 @@ fn told(found: &Found) -> Vec<String> {
     found.hits.iter().flat_map(line).collect()
 }
 
-const FLAWED: (&str, &str, &str) = ("liblog4j2-java", "apache-log4j2", "2.14.1-1");
+const VULNERABLE: (&str, &str, &str) = ("liblog4j2-java", "apache-log4j2", "2.14.1-1");
 const FIXED: (&str, &str, &str) = ("liblog4j2-java", "apache-log4j2", "2.17.1-1");
 
-/// Three of five images share a layer with a flawed package. Some sites have this release, others a later or an earlier one.
+/// Three of five images share a layer with a vulnerable package. Some sites have this release, others a later or an earlier one.
 fn log4j() -> World {
     let mut world = World::new();
     for name in ["east-1", "east-2", "north-1", "south-1", "west-1", "west-2"] {
         world.site(name, if name == "east-2" { Language::Chinese } else { Language::English });
     }
     let base = world.layer(&[("libc6", "glibc", "2.36-9")]);
-    let (flawed, fixed) = (world.layer(&[FLAWED]), world.layer(&[FIXED]));
+    let (vulnerable, fixed) = (world.layer(&[VULNERABLE]), world.layer(&[FIXED]));
     let images = |java: Option<Digest>| {
         let with = |wants_java: bool| std::iter::once(base).chain(java.filter(|_| wants_java)).collect::<Vec<_>>();
         [
@@ -200,11 +205,11 @@ fn log4j() -> World {
         ]
     };
     let old = world.release("shop", "2026.8.0", NOW - 200 * DAY, &images(None));
-    let bad = world.release("shop", "2026.10.0", NOW - 60 * DAY, &images(Some(flawed)));
+    let bad = world.release("shop", "2026.10.0", NOW - 60 * DAY, &images(Some(vulnerable)));
     let good = world.release("shop", "2026.12.0", NOW - DAY, &images(Some(fixed)));
     world.has("east-1", bad, NOW - 30 * DAY);
     world.has("east-2", bad, NOW - 40 * DAY);
-    // It had the flawed release once.
+    // It had the vulnerable release once.
     world.has("north-1", bad, NOW - 50 * DAY);
     world.has("north-1", good, NOW - DAY);
     world.has("west-1", old, NOW - 150 * DAY);

@@ -1,7 +1,7 @@
 //! Notices to sites, and advisories on the page.
 
 use super::*;
-use crate::jobs::sites::{find, notice, page};
+use crate::jobs::sites::{notice, page};
 
 #[test]
 fn an_advisory_is_told_in_the_language_of_each_site() {
@@ -13,7 +13,7 @@ fn an_advisory_is_told_in_the_language_of_each_site() {
     fs::write(&path, advisory).unwrap();
     let found = world.find(path.to_str().unwrap());
     let notices = notice::notices(&found, &world.known());
-    let texts: Vec<&str> = notices.iter().map(|notice| notice.text.as_str()).collect();
+    let texts: Vec<&str> = notices.iter().take(3).map(|notice| notice.text.as_str()).collect();
     insta::assert_snapshot!(texts.join("\n----\n"), @"
     Security advisory for the site east-1
 
@@ -31,12 +31,21 @@ fn an_advisory_is_told_in_the_language_of_each_site() {
     截至 2026-10-21，贵现场正在使用 shop-2026.10.0，其中包含：
       - liblog4j2-java 2.14.1-1，位于 shop/api:1, shop/cart:1, shop/jobs:1
     shop-2026.12.0 已修复该问题，请升级。增量包约 1.0 MiB。
+
+    ----
+    Security advisory for the site south-1
+
+    CVE-2021-44228: Remote code execution in Log4j
+
+    We cannot tell yet whether this site is affected:
+      - there is no valid receipt
+    Please send us the output of kk receipt --all.
     ");
     assert_eq!(notices[0].contact, "ops@east-1.example");
 
-    let open = find::open_advisories(&world.records, &world.known(), &event::silent()).unwrap();
-    let model = page::model(&world.known(), &open);
-    assert_eq!((model.advisories.len(), model.advisories[0].affected, model.advisories[0].unclear), (1, 2, 3));
+    let (known, database) = (world.known(), question::load(&[path], &event::silent()).unwrap());
+    let model = page::model(&known, Some(&Survey::of(&known, &database, &event::silent())), Language::English);
+    assert_eq!(Vec::from_iter(model.advisories.iter().map(|one| one.tally)), [found.tally]);
     let concerned: Vec<&str> =
         model.sites.iter().filter(|site| !site.advisories.is_empty()).map(|site| site.name.as_str()).collect();
     assert_eq!(concerned, ["east-1", "east-2"]);

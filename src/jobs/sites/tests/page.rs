@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::jobs::artifact::sbom::tests::check_markup;
-use crate::jobs::sites::{find, page};
+use crate::jobs::sites::page;
 
 /// What somebody may write into records to break the page. None of it is to stand there as it is.
 const HOSTILE: &str = "</td></li><script>alert('x')</script>\"&\u{202e}";
@@ -19,11 +19,10 @@ fn nothing_in_the_records_becomes_markup() {
         release.label = HOSTILE.into();
         release.note.application = Some(HOSTILE.into());
     }
-    let named = crate::sites::advisory::Named { id: HOSTILE.into(), summary: HOSTILE.into() };
-    let mut found = find::answer(&known, &Question::read("libc6").unwrap(), &event::silent());
-    found.hits.iter_mut().for_each(|hit| hit.advisories = vec![HOSTILE.into()]);
-    found.advisories = vec![named];
-    let model = page::model(&known, &[found]);
+    let mut database = question::read("libc6", &[], &event::silent()).unwrap();
+    (database.advisories[0].id, database.advisories[0].summary) = (HOSTILE.into(), HOSTILE.into());
+    database.skipped.push(HOSTILE.into());
+    let model = page::model(&known, Some(&Survey::of(&known, &database, &event::silent())), Language::English);
     assert_eq!(model.advisories.len(), 1);
     for language in Language::ALL {
         let page = page::render(&model, *language).unwrap();
@@ -32,7 +31,7 @@ fn nothing_in_the_records_becomes_markup() {
         assert!(!page.contains('\u{202e}') && !page.contains("alert('x')"), "{page}");
         assert!(!page.contains("http://") && !page.contains("src=") && !page.contains("url("), "it loads nothing");
     }
-    let empty = page::model(&World::new().known(), &[]);
+    let empty = page::model(&World::new().known(), None, Language::English);
     check_markup(&page::render(&empty, Language::English).unwrap());
 }
 
@@ -40,15 +39,16 @@ fn nothing_in_the_records_becomes_markup() {
 fn sites_to_write_to_come_first_and_what_is_not_known_is_said() {
     let world = log4j();
     let known = world.known();
-    let found = find::answer(&known, &Question::read("libc6").unwrap(), &event::silent());
-    let model = page::model(&known, &[found]);
-    let sites: Vec<_> = model.sites.iter().map(|site| (site.name.as_str(), site.overdue, site.unclear)).collect();
+    let database = question::read("apache-log4j2@<2.15", &[], &event::silent()).unwrap();
+    let model = page::model(&known, Some(&Survey::of(&known, &database, &event::silent())), Language::Chinese);
+    let sites: Vec<_> =
+        model.sites.iter().map(|site| (site.name.as_str(), site.overdue, !site.reasons.is_empty())).collect();
     let first = sites.iter().take_while(|(_, overdue, _)| *overdue).count();
     assert!(first > 0 && sites[first..].iter().all(|(_, overdue, _)| !overdue), "{sites:?}");
     // The release of west-2 is on no record, and south-1 has sent nothing.
     let unclear: BTreeSet<&str> = sites.iter().filter(|(_, _, unclear)| *unclear).map(|(name, ..)| *name).collect();
     assert!(unclear.contains("west-2") && unclear.contains("south-1") && !unclear.contains("east-1"), "{sites:?}");
     let text = page::render(&model, Language::Chinese).unwrap();
-    assert!(text.contains("无法确定</td>"), "{text}");
+    assert!(text.contains("无法确定<small>没有有效的回执</small></td>") && text.contains("不受影响</td>"), "{text}");
     assert!(!text.contains("<small>platform</small>"), "{text}");
 }

@@ -20,7 +20,20 @@ fn file(folder: &std::path::Path, signed: &SignedReceipt) {
     fs::write(folder.join(site::Filed::name(signed, NOW)), signed.lines()).unwrap();
 }
 
-/// Each site has three releases. One layer in sixty has the flawed package, `flawed 1.0-1`.
+/// Writes OSV records for the packages of the layers. One in a thousand is not fixed in them.
+fn advisories(directory: &std::path::Path, count: usize) {
+    fs::create_dir_all(directory).unwrap();
+    for number in 0..count {
+        let name = format!("lib{}-{}", number % LAYERS, number / LAYERS % PACKAGES);
+        let events =
+            serde_json::json!([{"introduced": "0"}, {"fixed": if number % 1000 == 0 { "2.0-1" } else { "1.0-1" }}]);
+        let affected = serde_json::json!({"package": {"ecosystem": "Debian:12", "name": name}, "ranges": [{"type": "ECOSYSTEM", "events": events}]});
+        let record = serde_json::json!({"id": format!("EXAMPLE-{number}"), "affected": [affected]});
+        fs::write(directory.join(format!("{number}.json")), record.to_string()).unwrap();
+    }
+}
+
+/// Each site has three releases. One layer in sixty has the package `vulnerable 1.0-1`.
 #[test]
 #[ignore = "writes 70 MB"]
 fn records_of_a_thousand_sites() {
@@ -28,13 +41,16 @@ fn records_of_a_thousand_sites() {
     let mut world = World::new();
     world.records = Records::at(&root);
     world.records.begin().unwrap();
+    for count in [1000, 10_000] {
+        advisories(&world.records.root().join(format!("osv-{count}")), count);
+    }
     let layers: Vec<Digest> = (0..LAYERS)
         .map(|layer| {
             let names: Vec<String> = (0..PACKAGES).map(|package| format!("lib{layer}-{package}")).collect();
             let mut packages: Vec<(&str, &str, &str)> =
                 names.iter().map(|name| (name.as_str(), name.as_str(), "1.2.3-4")).collect();
             if layer == 7 {
-                packages.push(("flawed", "flawed", "1.0-1"));
+                packages.push(("vulnerable", "vulnerable", "1.0-1"));
             }
             world.layer(&packages)
         })
@@ -67,7 +83,10 @@ fn records_of_a_thousand_sites() {
         for (product, name) in PRODUCTS.iter().enumerate() {
             let digest = releases[product][(number * 7 + product) % RELEASES];
             let signed = u32::try_from(now - (number % 120) as i64 * DAY).unwrap();
-            let context = Some(ReceiptContext { signed, journal: None, application: Some((*name).to_owned()) });
+            let id =
+                |other: usize| ProductId::of(Some(PRODUCTS[other]), &releases[other][(number * 7 + other) % RELEASES]);
+            let others = Some((0..PRODUCTS.len()).filter(|other| *other != product).map(id).collect());
+            let context = Some(ReceiptContext { signed, journal: None, application: Some((*name).to_owned()), others });
             let receipt =
                 Receipt { site: "cluster".into(), digest, seconds: signed, result: DeliveryState::Installed, context };
             file(&folder, &receipt.sign(&key).unwrap());

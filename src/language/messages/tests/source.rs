@@ -7,7 +7,7 @@ use std::path::Path;
 use regex::Regex;
 
 /// Files whose texts are no messages.
-const PASSED_OVER: [&str; 29] = [
+const PASSED_OVER: [&str; 30] = [
     // Texts of both languages stand there.
     "src/language",
     "src/ui",
@@ -15,6 +15,7 @@ const PASSED_OVER: [&str; 29] = [
     "src/jobs/report/page.rs",
     "src/jobs/site_page/page.rs",
     "src/jobs/sites/notice.rs",
+    "src/jobs/sites/reason.rs",
     "src/jobs/sites/texts.rs",
     // Files that `kk` writes.
     "src/install/certs/pkcs8.rs",
