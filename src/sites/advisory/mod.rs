@@ -10,7 +10,7 @@ mod severity;
 #[cfg(test)]
 mod tests;
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use serde::Deserialize;
 use serde::de::IgnoredAny;
@@ -83,12 +83,16 @@ pub fn read(bytes: &[u8]) -> Result<Vec<Advisory>, AdvisoryError> {
     {
         return Err(AdvisoryError::TooLarge);
     }
+    let vex = |mut advisories: Vec<Advisory>| {
+        advisories.iter_mut().for_each(Advisory::leave_other_versions_open);
+        advisories
+    };
     let mut advisories = match bytes.trim_ascii_start().first() {
         Some(b'[') => osv::read_list(bytes)?,
         _ => match serde_json::from_slice(bytes)? {
-            Probe { document: Some(_), .. } => csaf::read(bytes)?,
-            Probe { statements: Some(_), .. } => openvex::read(bytes)?,
-            Probe { vulnerabilities: Some(_), .. } => cyclonedx::read(bytes)?,
+            Probe { document: Some(_), .. } => vex(csaf::read(bytes)?),
+            Probe { statements: Some(_), .. } => vex(openvex::read(bytes)?),
+            Probe { vulnerabilities: Some(_), .. } => vex(cyclonedx::read(bytes)?),
             Probe { vulns: Some(_), .. } => osv::read_response(bytes)?,
             Probe { id: Some(_), .. } => osv::read(bytes)?,
             _ => return Err(AdvisoryError::Foreign),
@@ -131,21 +135,15 @@ impl Advisory {
         self.unusable.get_or_insert_with(|| printable::value(&part.to_string()));
     }
 
-    /// Adds what a VEX document says about a product. A statement about single versions leaves all other versions open.
-    fn add_statement(&mut self, claims: Vec<Claim>, status: Status) {
-        for claim in claims {
-            let has_range = claim.versions.parts.iter().any(|part| matches!(part, RangePart::Between { .. }));
-            if !(has_range && status == Status::Affected) {
-                self.claims.push(Claim {
-                    subject: claim.subject.clone(),
-                    versions: VersionRange::all(),
-                    status: Status::Open,
-                });
-            }
-            if claim.status == Status::Affected {
-                self.claims.push(Claim { status, ..claim });
-            }
-        }
+    /// Completes a VEX advisory: statements about single versions of a subject leave its other versions open.
+    fn leave_other_versions_open(&mut self) {
+        let mut seen: HashSet<&Subject> =
+            self.claims.iter().filter(|claim| is_affected_range(claim)).map(|claim| &claim.subject).collect();
+        let subjects = self.claims.iter().map(|claim| &claim.subject).filter(|subject| seen.insert(subject));
+        let open =
+            |subject: &Subject| Claim { subject: subject.clone(), versions: VersionRange::all(), status: Status::Open };
+        let open: Vec<Claim> = subjects.map(open).collect();
+        self.claims.extend(open);
     }
 
     /// Takes single unaffected versions out of the affected ranges of the same subject.
@@ -156,7 +154,7 @@ impl Advisory {
                 cleared.entry(claim.subject.clone()).or_default().push(version.clone());
             }
         }
-        for claim in self.claims.iter_mut().filter(|claim| claim.status == Status::Affected) {
+        for claim in self.claims.iter_mut().filter(|claim| is_affected_range(claim)) {
             claim
                 .versions
                 .except
@@ -167,7 +165,10 @@ impl Advisory {
     /// Adds a statement, or records that its product cannot be resolved.
     fn add_resolved(&mut self, claims: Result<Vec<Claim>, AdvisoryError>, status: Status) -> Result<(), AdvisoryError> {
         match claims {
-            Ok(claims) => self.add_statement(claims, status),
+            Ok(claims) => self.claims.extend(claims.into_iter().map(|claim| match claim.status {
+                Status::Affected => Claim { status, ..claim },
+                _ => claim,
+            })),
             Err(AdvisoryError::TooLarge) => return Err(AdvisoryError::TooLarge),
             Err(error) => self.mark_unusable(&error),
         }
@@ -216,6 +217,11 @@ impl Resolver {
         }
         Ok(claims)
     }
+}
+
+fn is_affected_range(claim: &Claim) -> bool {
+    claim.status == Status::Affected
+        && claim.versions.parts.iter().any(|part| matches!(part, RangePart::Between { .. }))
 }
 
 fn first_line(text: &str) -> String {

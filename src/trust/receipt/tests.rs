@@ -1,7 +1,10 @@
 use proptest::prelude::*;
 
 use super::symbols::{self, LineFault};
-use super::{DeliveryState, JournalHead, Receipt, ReceiptContext, SignedReceipt, note, read};
+use super::{
+    DeliveryState, JournalHead, LONGEST_NAME, MOST_OTHERS, ProductId, Receipt, ReceiptContext, SignedReceipt, note,
+    read,
+};
 use crate::digest::Digest;
 use crate::trust::SigningKey;
 
@@ -57,7 +60,6 @@ fn the_form_is_fixed() {
 
 #[test]
 fn the_longest_list_of_products_fits_into_a_note_and_is_signed() {
-    use crate::trust::receipt::{LONGEST_NAME, MOST_OTHERS, ProductId};
     let (key, name) = (SigningKey::generate("site").unwrap(), "x".repeat(LONGEST_NAME));
     let others = Some((0..MOST_OTHERS).map(|number| ProductId::of(None, &Digest::of(&[number as u8]))).collect());
     let signed = Receipt { context: Some(ReceiptContext { others, ..context(Some(&name)) }), ..receipt(&name) }

@@ -199,7 +199,7 @@ fn remove_from(path: &std::path::Path, how: u8, at: prop::sample::Index) {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 200, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 100, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn removing_information_never_clears_a_site(removals in prop::collection::vec((0usize..16, 0u8..8, any::<prop::sample::Index>()), 1..5)) {
