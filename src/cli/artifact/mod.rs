@@ -1,5 +1,6 @@
 //! `kk artifact …`: the file that crosses the gap.
 
+mod audit;
 mod check;
 mod check_pins;
 mod convert;
@@ -24,6 +25,7 @@ use crate::jobs::JobError;
 /// Make, check and inspect bundles
 #[derive(Subcommand, Debug)]
 pub enum ArtifactCommand {
+    Audit(audit::Args),
     Check(check::Args),
     CheckPins(check_pins::Args),
     Convert(convert::Args),
@@ -47,6 +49,7 @@ pub enum ArtifactCommand {
 
 pub fn run(command: ArtifactCommand) -> Result<(), JobError> {
     match command {
+        ArtifactCommand::Audit(args) => audit::run(args),
         ArtifactCommand::Check(args) => check::run(args),
         ArtifactCommand::CheckPins(args) => check_pins::run(args),
         ArtifactCommand::Convert(args) => convert::run(args),
