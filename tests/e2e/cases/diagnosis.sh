@@ -51,7 +51,9 @@ coredns_loops() {
 
 registry_is_down() {
     on node5 iptables -I INPUT -p tcp --dport 5002 ! -i lo -j REJECT
-    is_named 'node1 cannot pull from the registry' 'connection refused'
+    is_named 'node1: .*port 5002 of the registry answers'
+    refused status-probe 12 status --probe -f "$cluster_file" --known-hosts "$state/known_hosts"
+    says "$work/log/status-probe.log" 'node4 cannot pull from the registry.*connection refused'
     on node5 iptables -D INPUT -p tcp --dport 5002 ! -i lo -j REJECT
 }
 
