@@ -140,6 +140,10 @@ fn findings(toolchain: &str, modules: &str) -> Findings {
         }
     }
     let unread = packages.is_empty().then(|| GoError::NoModules.to_string());
+    if unread.is_some() {
+        // The main package is all that is known.
+        packages.extend(modules.lines().find_map(|line| line.strip_prefix("path\t")).map(|path| module(path, "")));
+    }
     packages.push(module("stdlib", toolchain));
     packages.retain(|package| !package.name.is_empty());
     Findings { packages, unread, ..Findings::new(Family::Golang) }
@@ -211,6 +215,10 @@ mod tests {
             assert!(listed(&bytes).1.is_some_and(|unread| unread.contains(reason)), "{reason}");
         }
         assert_eq!(listed(&changed(35, &[1])), listed(&whole), "the program headers are out of reach");
+        assert_eq!(
+            listed(&binary("go1.19.8", "path\texample.com/api\n", 0)).0,
+            ["example.com/api@", "stdlib@go1.19.8"]
+        );
         assert_eq!(read(&mut changed(128, b"C").as_slice()), None);
     }
 }
