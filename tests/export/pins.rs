@@ -60,7 +60,7 @@ async fn a_pin_that_is_gone_is_named_with_its_override() {
 async fn check_pins_asks_for_both_architectures_of_defaults_and_addons() {
     let world = World::new().await;
     world.files.put(&format!("{RUNC}/runc.amd64"), "other");
-    let (code, said) = failure(world.run(&["artifact", "check-pins"]));
+    let (code, said) = failure(world.run(&"kk artifact check-pins".split(' ').skip(1).collect::<Vec<_>>()));
     assert_eq!(code, 6, "{said}");
     for missing in ["runc v1.4.3 for arm64", "containerd-static-", "victoria-logs:", "calico/typha:", "istiod"] {
         assert!(said.contains(missing), "{missing}: {said}");
