@@ -218,7 +218,7 @@ async fn packages_inside_images_are_listed() {
         "linux/amd64, Alpine Linux v3.22: 1</p>",
         "<li>musl 1.2.5-r10 <i>MIT</i></li>",
         "<td>helm</td><td>v3.22.0</td><td>amd64</td><td>Apache-2.0</td>",
-        "Not read: rpm: var/lib/rpm/Packages: a database of rpm in Berkeley DB",
+        "Not read: [rpm] var/lib/rpm/Packages: a database of rpm in Berkeley DB",
     ] {
         assert!(page.contains(text), "{text}");
     }
