@@ -52,7 +52,6 @@ messages:
   "{} is on, and may block connections between the hosts": "{} 已开启，可能阻断主机之间的连接"
   "{} sets {} to 0, and pods need it to be 1": "{} 把 {} 设为 0，而 Pod 需要它为 1"
   "packets of {mtu} bytes are lost": "{mtu} 字节的数据包丢失"
-  "{name} does not resolve to {expected}": "{name} 没有解析到 {expected}"
   "A firewall on or between these nodes probably blocks {transport}, or does not forward packets of pods.": "这些节点上或节点之间的防火墙可能阻断了 {transport}，或者不转发 Pod 的流量。"
   "A firewall on the control planes probably blocks the API server's port for pods.": "控制平面节点的防火墙可能没有对 Pod 放行 API server 的端口。"
   "A firewall probably blocks TCP 10250 from the control planes to that node.": "防火墙可能阻断了控制平面到该节点的 TCP 10250。"

@@ -1,6 +1,7 @@
 //! Finds the first broken component while a step waits, so that a crash loop ends the wait with that component's own error. Pure.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use serde_json::Value;
 
@@ -11,6 +12,8 @@ use crate::{printable, redact};
 
 /// The kubelet restarts a container for the third time after about 30 s, and systemd the kubelet.
 const CRASHES: u32 = 3;
+/// Only crashes within this time count: a reboot or a busy host causes some too.
+const WINDOW: Duration = Duration::from_secs(45);
 /// How many looks in a row a pull must fail.
 const FAILED_PULLS: u32 = 6;
 
@@ -68,22 +71,30 @@ pub fn script(watch: Watch) -> String {
 /// Compares the looks at one host.
 #[derive(Default)]
 pub struct Watcher {
-    /// By component: its fewest restarts, and for how many looks it has not been able to pull.
-    seen: BTreeMap<String, (u32, u32)>,
+    /// By component: when it had how many restarts.
+    restarts: BTreeMap<String, Vec<(Duration, u32)>>,
+    /// By component: for how many looks it has not been able to pull.
+    pulls: BTreeMap<String, u32>,
 }
 
 impl Watcher {
-    /// The component to blame, once one is certainly broken. Crashes from before the watch do not count: a reboot causes some.
-    pub fn look(&mut self, host: &str, output: &str, left_out: &str) -> Option<Component> {
+    /// The component to blame, once one is certainly broken. `now` is the time since the watch began.
+    pub fn look(&mut self, now: Duration, host: &str, output: &str, left_out: &str) -> Option<Component> {
         let (mut suspects, mut broken) = (Vec::new(), false);
         let all = output.lines().flat_map(|line| parse(host, line).unwrap_or_default());
         for one in all.filter(|one| left_out.split(' ').all(|node| node != one.node)) {
             let key = if let Source::Pod(pod) = &one.source { pod } else { &one.name };
-            let (fewest, pulls) = self.seen.entry(key.clone()).or_insert((one.restarts, 0));
-            (*fewest, *pulls) = (one.restarts.min(*fewest), if one.cannot_pull { *pulls + 1 } else { 0 });
-            let crashes = one.restarts - *fewest;
+            let (history, pulls) =
+                (self.restarts.entry(key.clone()).or_default(), self.pulls.entry(key.clone()).or_default());
+            history.retain(|(time, _)| now.saturating_sub(*time) <= WINDOW);
+            history.push((now, one.restarts));
+            *pulls = if one.cannot_pull { *pulls + 1 } else { 0 };
+            let crashes = one.restarts - history.iter().map(|(_, restarts)| *restarts).min().unwrap_or_default();
             if !one.runs && (crashes > 0 || one.cannot_pull) {
-                broken |= (crashes >= CRASHES - 1 && one.restarts >= CRASHES) || *pulls >= FAILED_PULLS;
+                // A network plugin crashes until kube-proxy has written its rules, which takes minutes on a slow host. The step's own
+                // time limit decides about it.
+                let loops = crashes >= 2 && one.restarts >= CRASHES && one.layer != Layer::Network;
+                broken |= loops || *pulls >= FAILED_PULLS;
                 suspects.push(one);
             }
         }
@@ -182,13 +193,13 @@ pub fn last_errors(log: &str) -> String {
 mod tests {
     use super::*;
 
-    /// What is blamed at each look.
+    /// What is blamed at each look, 20 s apart.
     fn blamed(looks: &[impl AsRef<str>]) -> Vec<String> {
         let mut watcher = Watcher::default();
-        looks
-            .iter()
-            .map(|look| watcher.look("node1", look.as_ref(), "node9").map(|one| one.describe()).unwrap_or_default())
-            .collect()
+        let found = (0..)
+            .zip(looks)
+            .map(|(index, look)| watcher.look(Duration::from_secs(20 * index), "node1", look.as_ref(), "node9"));
+        found.map(|found| found.map(|one| one.describe()).unwrap_or_default()).collect()
     }
 
     #[test]
@@ -197,6 +208,11 @@ mod tests {
             |restarts: [u32; 3], state| blamed(&restarts.map(|count| format!("unit kubelet {count} {state} ")));
         assert_eq!(kubelet([1, 2, 3], "auto-restart"), ["", "", "kubelet on node1 keeps crashing"]);
         assert_eq!(kubelet([50, 51, 51], "auto-restart"), ["", "", ""], "one crash after a reboot");
+        assert_eq!(
+            blamed(&[1, 1, 2, 2, 2, 3].map(|count| format!("unit kubelet {count} auto-restart"))).concat(),
+            "",
+            "slow crashes"
+        );
         assert_eq!(kubelet([1, 2, 3], "running"), ["", "", ""]);
         assert_eq!(
             kubelet([50, 0, 3], "auto-restart")[2],
@@ -207,14 +223,17 @@ mod tests {
 
     #[test]
     fn the_component_that_others_depend_on_is_blamed() {
-        let look = |flannel, proxy, node| {
-            format!(
-                "pod kube-flannel/a|{node}|False|0 0 {flannel}|CrashLoopBackOff\npod kube-system/kube-proxy-b|{node}|False|{proxy}|"
-            )
+        let second = |dns: u32, flannel: u32, proxy: u32, node: &str| {
+            let pods =
+                [("kube-system/coredns-a", dns), ("kube-flannel/a", flannel), ("kube-system/kube-proxy-b", proxy)];
+            let look =
+                |times| pods.map(|(pod, count)| format!("pod {pod}|{node}|False|0 {}|", count * times)).join("\n");
+            blamed(&[look(0), look(1)]).remove(1)
         };
-        assert_eq!(blamed(&[look(0, 0, "node2"), look(3, 1, "node2")])[1], "kube-proxy on node2 keeps crashing");
-        assert_eq!(blamed(&[look(0, 0, "node2"), look(3, 0, "node2")])[1], "flannel on node2 keeps crashing");
-        assert_eq!(blamed(&[look(0, 0, "node9"), look(3, 3, "node9")])[1], "", "the run does without that node");
+        assert_eq!(second(3, 3, 1, "node2"), "kube-proxy on node2 keeps crashing");
+        assert_eq!(second(3, 0, 0, "node2"), "CoreDNS on node2 keeps crashing");
+        assert_eq!(second(0, 3, 0, "node2"), "", "kube-proxy may only be slow");
+        assert_eq!(second(3, 3, 3, "node9"), "", "the run does without that node");
     }
 
     #[test]

@@ -40,7 +40,7 @@ pub fn check(request: &Request) -> Answer {
         (Check::FullSize, &|| peers().try_for_each(|peer| echoes(peer, mtu()?))),
         (Check::Service, &|| greets(SocketAddr::new(request.service, PORT))),
         (Check::Api, &api_answers),
-        (Check::Dns, &|| resolves(&request.name, request.service)),
+        (Check::Dns, &|| resolves(&request.name)),
     ];
     thread::scope(|scope| {
         let running = checks.map(|(check, attempt)| (check, scope.spawn(move || patiently(attempt))));
@@ -106,11 +106,9 @@ fn api_answers() -> io::Result<()> {
     stream.read_exact(&mut [0])
 }
 
-fn resolves(name: &str, expected: IpAddr) -> io::Result<()> {
-    match (name, PORT).to_socket_addrs()?.any(|found| found.ip() == expected) {
-        true => Ok(()),
-        false => Err(io::Error::other(format!("{name} does not resolve to {expected}"))),
-    }
+/// Any address will do: CoreDNS may still have that of the probe before in its cache.
+fn resolves(name: &str) -> io::Result<()> {
+    (name, PORT).to_socket_addrs().map(drop)
 }
 
 #[cfg(test)]
@@ -127,6 +125,5 @@ mod tests {
         let closed = SocketAddr::from((Ipv4Addr::LOCALHOST, 1));
         assert!(greets(closed).unwrap_err().to_string().starts_with("127.0.0.1:1: "));
         assert_eq!(echoes(closed, 1450).unwrap_err().to_string(), "packets of 1450 bytes are lost");
-        assert!(resolves("127.0.0.1", stream.ip()).is_ok() && resolves("127.0.0.2", stream.ip()).is_err());
     }
 }
