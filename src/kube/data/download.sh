@@ -1,5 +1,6 @@
 # kk_download KUBECTL…: runs a kubectl exec that ends with kk_linger, and ends its input once all output has arrived. A pod that exits
 # earlier has its connection closed, and what a slow reader has not yet received is lost.
+# shellcheck disable=SC2094 # The file is a FIFO.
 kk_download() {
   kk_directory=$(mktemp -d) && mkfifo "$kk_directory/input" || return
   {
