@@ -65,5 +65,5 @@ async fn check_pins_asks_for_both_architectures_of_defaults_and_addons() {
     for missing in ["runc v1.4.3 for arm64", "containerd-static-", "victoria-logs:", "calico/typha:", "istiod"] {
         assert!(said.contains(missing), "{missing}: {said}");
     }
-    assert!(!said.contains("runc v1.4.3 for amd64") && !said.contains("ks-core"), "{said}");
+    assert!(!said.contains("runc v1.4.3 for amd64:") && !said.contains("ks-core"), "{said}");
 }

@@ -167,13 +167,14 @@ impl Resolver<'_> {
 
     /// The catalog's digest decides. Only a mirror that the user has named may serve another build.
     fn trusted(&self, wanted: &WantedComponent, served: Option<Digest>) -> LocatedFile<Option<Digest>> {
+        let users_mirror = self.client.mirrors().is_users_choice(&wanted.location.url);
         let (Some(known), Some(served)) = (wanted.location.digest, served) else {
-            return Ok(served.or(wanted.location.digest));
+            return Ok(served.or(wanted.location.digest.filter(|_| !users_mirror)));
         };
         let WantedComponent { name, version, arch, .. } = wanted;
         let message =
             format!("{name} {version} for {arch} is not the published build: its digest is {served}, not {known}.");
-        match self.client.mirrors().is_users_choice(&wanted.location.url) {
+        match users_mirror {
             _ if known == served => {}
             true => self.events.emit(Event::Warning { message }),
             false => return Err(ExportFinding::told(message)),
