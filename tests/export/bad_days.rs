@@ -30,9 +30,9 @@ spec:
     insta::assert_snapshot!(stderr, @r"
     ==> Export one.tar
     error: 5 of 7 components, images and files are not available
-      etcd v3.99.0 for amd64: MIRROR/github.com/etcd-io/etcd/releases/download/v3.99.0/etcd-v3.99.0-linux-amd64.tar.gz answered 404
-      etcd v3.99.0 for arm64: MIRROR/github.com/etcd-io/etcd/releases/download/v3.99.0/etcd-v3.99.0-linux-arm64.tar.gz answered 404
-      helm v3.22.0 for arm64: MIRROR/get.helm.sh/helm-v3.22.0-linux-arm64.tar.gz answered 404
+      etcd v3.99.0 for amd64: MIRROR/github.com/etcd-io/etcd/releases/download/v3.99.0/etcd-v3.99.0-linux-amd64.tar.gz answered 404. For another version, write spec.components.etcd: {version: VERSION}
+      etcd v3.99.0 for arm64: MIRROR/github.com/etcd-io/etcd/releases/download/v3.99.0/etcd-v3.99.0-linux-arm64.tar.gz answered 404. For another version, write spec.components.etcd: {version: VERSION}
+      helm v3.22.0 for arm64: MIRROR/get.helm.sh/helm-v3.22.0-linux-arm64.tar.gz answered 404. For another version, write spec.components.helm: {version: VERSION}
       registry.test/team/none:v1: registry 127.0.0.1:PORT does not have it (reading manifest v1 of team/none): MANIFEST_UNKNOWN: manifest unknown
       registry.test/team/other:v1 is not there for linux/arm64; it is there for linux/amd64. If that is enough, write {name: registry.test/team/other:v1, arches: [amd64]}
     hint: Check the names and versions in the manifest, and the mirrors and proxies in use.
