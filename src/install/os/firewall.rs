@@ -7,7 +7,7 @@ use crate::host::Facts;
 use crate::host::facts::InterfaceAddress;
 use crate::host::part::file_changes::FileChange;
 use crate::host::part::{Content, Part};
-use crate::install::registry::RegistryAddress;
+use crate::install::registry::{RegistryAddress, port_for_nodes};
 use crate::install::{kubernetes, service_route, shell};
 
 /// Exists on hosts whose rules `kk` maintains.
@@ -190,8 +190,9 @@ fn public_ports(cluster: &Cluster, host: &Host) -> BTreeSet<(String, &'static st
             .and_then(|(first, last)| Some(format!("{}-{}", first.parse::<u16>().ok()?, last.parse::<u16>().ok()?)));
         ports.extend(["tcp", "udp"].map(|protocol| (range.clone().unwrap_or_else(|| NODE_PORTS.to_owned()), protocol)));
     }
-    if cluster.has_role(&host.name, Role::Registry) {
-        ports.extend(RegistryAddress::of(cluster).map(|registry| (registry.port.to_string(), "tcp")));
+    if let Some(registry) = RegistryAddress::of(cluster).filter(|_| cluster.has_role(&host.name, Role::Registry)) {
+        // `kk status` and `kk registry check` connect to the port that nodes pull from.
+        ports.extend([registry.port, port_for_nodes(cluster)].map(|port| (port.to_string(), "tcp")));
     }
     ports
 }
@@ -252,6 +253,7 @@ mod tests {
         source 192.0.2.15
         source 10.233.0.0/18
         port 443/tcp
+        port 5002/tcp
         ");
     }
 }

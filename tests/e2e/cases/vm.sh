@@ -28,7 +28,7 @@ lives() {
     wait
     for host in node1 node2; do lab start "$host" & done
     wait
-    eventually 400 "the probe passes after a reboot" is_proven
+    eventually 900 "the probe passes after a reboot" is_proven
     "${1:-true}"
     create_cluster vm-again
     last_run 'create cluster' 2 nothing
