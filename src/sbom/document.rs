@@ -6,6 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use serde_json::{Value, json};
 
 use super::image::{ImagePackages, stack};
@@ -57,7 +58,7 @@ pub fn document(inventory: &Inventory, scans: Option<&Scans>) -> Result<Vec<u8>,
         "components": bill.components.into_values().collect::<Vec<Value>>(),
         "dependencies": dependencies,
     });
-    let mut bytes = serde_json::to_vec_pretty(&document)?;
+    let mut bytes = printable::json(&serde_json::to_string_pretty(&document)?).into_bytes();
     bytes.push(b'\n');
     Ok(bytes)
 }
@@ -259,6 +260,9 @@ fn coverage_of(installed: &ImagePackages) -> Vec<Value> {
     properties
 }
 
+/// What a URL cannot contain, besides all that is not ASCII.
+const NOT_IN_URLS: &AsciiSet = &CONTROLS.add(b' ').add(b'"').add(b'<').add(b'>');
+
 /// A thing that is an entry of the bundle.
 fn downloaded(entry: &Entry, kind: &str, name: &str, version: &str, source: &str) -> Value {
     let mut value = json!({
@@ -273,7 +277,8 @@ fn downloaded(entry: &Entry, kind: &str, name: &str, version: &str, source: &str
         value["version"] = version.into();
     }
     if source.starts_with("http://") || source.starts_with("https://") {
-        value["externalReferences"] = json!([{"type": "distribution", "url": source}]);
+        value["externalReferences"] =
+            json!([{"type": "distribution", "url": utf8_percent_encode(source, NOT_IN_URLS).to_string()}]);
     }
     value
 }

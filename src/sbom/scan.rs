@@ -34,9 +34,16 @@ pub struct Scanner<'a> {
 /// What a scan does if content is not found, as that of a delta bundle's base.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MissingContent {
-    Fail,
+    /// A layer is an error. A file is skipped, because an export did not need the files of its base in earlier releases.
+    FailForLayers,
     /// The SBOM reports it as unread.
     Skip,
+}
+
+impl MissingContent {
+    fn skips(self, job: &Job<'_>) -> bool {
+        self == Self::Skip || job.media_type.is_none()
+    }
 }
 
 /// Whether it is known what a layer says, by what an earlier scan kept in this folder.
@@ -80,8 +87,7 @@ impl Scanner<'_> {
                     while let Some(job) = jobs.get(next.fetch_add(1, Ordering::Relaxed)) {
                         match self.one(job) {
                             Ok(scan) => drop(locked(&done).insert(job.digest, scan)),
-                            Err(error)
-                                if error.kind() == io::ErrorKind::NotFound && self.missing == MissingContent::Skip => {}
+                            Err(error) if error.kind() == io::ErrorKind::NotFound && self.missing.skips(job) => {}
                             Err(error) => {
                                 locked(&failed).get_or_insert(error);
                                 return;

@@ -302,3 +302,20 @@ async fn the_bill_of_a_delta_is_that_of_the_whole() {
     assert_eq!(code, 2, "{stderr}");
     assert!(stderr.contains("cannot be listed: the base has it, and the cache has not"), "{stderr}");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn binaries_that_only_the_base_has_are_reported_as_unread() {
+    let world = World::new().await;
+    let manifest = "apiVersion: kubekey.kubesphere.io/v1alpha2\nkind: Manifest\nmetadata: {name: small}\n";
+    world.write(
+        "manifest.yaml",
+        &format!("{manifest}spec: {{arches: [amd64], components: {{helm: {{version: v3.22.0}}}}}}\n"),
+    );
+    success(world.export(&["-o", "one.tar"]));
+    let arguments =
+        ["artifact", "export", "-m", "manifest.yaml", "-o", "two.tar", "--sbom", "packages", "--base", "one.tar"];
+    success(world.kk(&arguments).env("KK_CACHE", world.path("other")).output().unwrap());
+    success(world.run(&["artifact", "sbom", "-a", "two.tar", "-o", "two.json"]));
+    let sbom = String::from_utf8(world.read("two.json")).unwrap();
+    assert!(sbom.contains("kk:packages:unread"), "{sbom}");
+}

@@ -47,8 +47,12 @@ fn bytes(assembled: &Assembled, depth: Depth, interrupt: &Interrupt, events: &Ev
     let scans = match depth {
         Depth::Images => None,
         Depth::Packages => {
-            let scanner =
-                Scanner { open: &open, kept: Some(layers(&assembled.cache)), missing: MissingContent::Fail, events };
+            let scanner = Scanner {
+                open: &open,
+                kept: Some(layers(&assembled.cache)),
+                missing: MissingContent::FailForLayers,
+                events,
+            };
             match scanner.scan(&assembled.inventory) {
                 Ok(scans) => Some(scans),
                 Err(_) if interrupt.is_set() => return Err(Interrupt::error()),
