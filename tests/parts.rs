@@ -90,3 +90,23 @@ fn files_of_others_stay_what_they_are() {
     let error = fails(&folder, &["artifact", "split", "-a", "site.tar.gz", "--only", "7"]);
     assert!(error.contains("there is no part 7"), "{error}");
 }
+
+#[test]
+fn pieces_and_concatenations_of_other_programs_are_told_from_damage() {
+    let folder = world();
+    let bundle = fs::read(folder.path().join("site.tar.gz")).unwrap();
+    fs::create_dir(folder.path().join("pieces")).unwrap();
+    for (index, piece) in bundle.chunks(bundle.len() / 3 + 1).enumerate() {
+        fs::write(folder.path().join(format!("pieces/site.tar.gz.{:03}", index + 1)), piece).unwrap();
+    }
+    for path in ["pieces", "pieces/site.tar.gz.001", "pieces/site.tar.gz.003"] {
+        let error = fails(&folder, &["artifact", "verify", "-a", path]);
+        assert!(error.contains("cat pieces/site.tar.gz.* > pieces/site.tar.gz"), "{error}");
+    }
+
+    split(&folder);
+    let joined: Vec<u8> = (1..=4).flat_map(|number| fs::read(part(&folder, number)).unwrap()).collect();
+    fs::write(folder.path().join("joined.tar.gz"), joined).unwrap();
+    let error = fails(&folder, &["artifact", "verify", "-a", "joined.tar.gz"]);
+    assert!(error.contains("concatenated") && error.contains("kk artifact join"), "{error}");
+}

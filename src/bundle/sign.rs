@@ -57,7 +57,7 @@ pub fn sign(bundle: &Bundle<Unverified>, signature: &[u8], output: &Path, events
     let part = part_of(output);
     let out =
         disk::create(&part, FileAccess::Readable).map_err(|source| SignError::Write { path: part.clone(), source })?;
-    let result = copy(bundle, &front, &part, out).and_then(|size| {
+    let result = copy(bundle, &front, &part, &out).and_then(|size| {
         verify(bundle, &part, events)?;
         let failed = |source| SignError::Write { path: output.to_owned(), source };
         fs::rename(&part, output).map_err(failed)?;
@@ -94,7 +94,7 @@ fn verify(bundle: &Bundle<Unverified>, part: &Path, events: &Events) -> Result<(
     copy.verify(VerifyDepth::Blake3, events).map(|_| ()).map_err(SignError::Damaged)
 }
 
-fn copy(bundle: &Bundle<Unverified>, front: &[u8], part: &Path, mut out: File) -> Result<u64, SignError> {
+fn copy(bundle: &Bundle<Unverified>, front: &[u8], part: &Path, mut out: &File) -> Result<u64, SignError> {
     let shared = &bundle.shared;
     let read = |source| SignError::Read { path: shared.path.clone(), source };
     let write = |source| SignError::Write { path: part.to_owned(), source };

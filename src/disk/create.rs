@@ -2,7 +2,7 @@
 
 use std::fs::{self, File, OpenOptions, Permissions};
 use std::io::{self, Write};
-use std::os::unix::fs::{OpenOptionsExt, PermissionsExt};
+use std::os::unix::fs::{MetadataExt, OpenOptionsExt, PermissionsExt};
 use std::path::{Path, PathBuf};
 
 use rustix::fs::Mode;
@@ -48,10 +48,27 @@ pub fn create_new(path: &Path, access: FileAccess) -> io::Result<File> {
     Ok(file)
 }
 
-/// Creates a file in the place of one that an interrupted run left.
+/// Creates a file in the place of one that an interrupted run left. It is locked while it is open, so a second run with the same output
+/// fails with the kind `ResourceBusy` instead of replacing it.
 pub fn create(path: &Path, access: FileAccess) -> io::Result<File> {
-    clear(path)?;
-    create_new(path, access)
+    let busy = || io::Error::new(io::ErrorKind::ResourceBusy, "another kk is writing it");
+    // Some file systems have no locks. The name must still be that of the file that was locked.
+    let is_taken = |file: &File| {
+        let same = |named: fs::Metadata| file.metadata().is_ok_and(|own| own.ino() == named.ino());
+        matches!(file.try_lock(), Err(fs::TryLockError::WouldBlock)) || !path.symlink_metadata().is_ok_and(same)
+    };
+    let leftover = open_own(path).ok();
+    if leftover.as_ref().is_some_and(is_taken) {
+        return Err(busy());
+    }
+    if leftover.is_some() || open_own(path).is_err() {
+        clear(path)?;
+    }
+    match create_new(path, access) {
+        Ok(file) if !is_taken(&file) => Ok(file),
+        Err(error) if error.kind() != io::ErrorKind::AlreadyExists => Err(error),
+        _ => Err(busy()),
+    }
 }
 
 /// Removes what an interrupted run left, if it left anything.
@@ -97,7 +114,8 @@ fn write_beside(path: &Path, bytes: &[u8], access: FileAccess, sync: fn(&File) -
     let mut new = path.as_os_str().to_owned();
     new.push(".new");
     let new = PathBuf::from(new);
-    let mut file = create(&new, access)?;
+    // Runs that share a cache write the same small files, and must not refuse each other.
+    let mut file = clear(&new).and_then(|()| create_new(&new, access))?;
     let written = file.write_all(bytes).and_then(|()| sync(&file)).and_then(|()| fs::rename(&new, path));
     written.inspect_err(|_| {
         // Best effort: the first error is the one to report.
@@ -130,6 +148,18 @@ mod tests {
     use std::process::Command;
 
     use super::*;
+
+    #[test]
+    fn a_file_that_another_run_writes_is_not_replaced() {
+        let directory = tempfile::tempdir().unwrap();
+        let path = directory.path().join("out.part");
+        let mut first = create(&path, FileAccess::Readable).unwrap();
+        first.write_all(b"first").unwrap();
+        assert_eq!(create(&path, FileAccess::Readable).unwrap_err().kind(), io::ErrorKind::ResourceBusy);
+        assert_eq!(fs::read(&path).unwrap(), b"first");
+        first.unlock().unwrap();
+        assert_eq!(create(&path, FileAccess::Readable).unwrap().metadata().unwrap().len(), 0);
+    }
 
     /// Every way of opening a file that `kk` writes.
     const WAYS: [fn(&Path) -> io::Result<()>; 4] = [

@@ -3,11 +3,12 @@
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::{self, Read};
+use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
 
 use super::cut::{self, file_name};
 use super::damage::Incomplete;
-use super::header::{HeaderError, PartHeader, PartsHeader};
+use super::header::{HeaderError, MAGIC, PartHeader, PartsHeader};
 use crate::bundle::archive_format::ArchiveFormat;
 use crate::bundle::medium::DamagedPart;
 use crate::disk;
@@ -55,6 +56,25 @@ pub enum FindError {
     Several { folder: PathBuf, names: Vec<String> },
     #[error("{} has more than {MAX_ENTRIES} entries; name the parts themselves", folder.display())]
     TooMany { folder: PathBuf },
+    #[error("{} is the first piece of a file that another program has cut", first.display())]
+    Pieces { first: PathBuf },
+    #[error("{} consists of parts of kk that were concatenated, with their headers in between", path.display())]
+    Concatenated { path: PathBuf },
+}
+
+impl FindError {
+    pub fn hint(&self) -> String {
+        match self {
+            Self::Pieces { first } => {
+                let whole = first.with_extension("");
+                format!("join the pieces with cat {0}.* > {0}, and name the result with -a", whole.display())
+            }
+            Self::Concatenated { .. } => {
+                "name the parts themselves with -a, or join them with kk artifact join".to_owned()
+            }
+            _ => "name the bundle from kk artifact export with -a FILE".to_owned(),
+        }
+    }
 }
 
 /// A file that may be a part.
@@ -226,6 +246,11 @@ fn look(path: &Path) -> Result<NamedPath, FindError> {
     let metadata = fs::metadata(path).map_err(io)?;
     if metadata.is_dir() {
         let (candidates, bundles) = scan(path)?;
+        if let Some(first) =
+            candidates.iter().find_map(|one| first_piece(&one.path)).filter(|_| sets(&candidates).is_empty())
+        {
+            return Err(FindError::Pieces { first });
+        }
         if candidates.is_empty() && !bundles.is_empty() {
             return match <[PathBuf; 1]>::try_from(bundles) {
                 Ok([bundle]) => Ok(NamedPath::Bundle(bundle)),
@@ -239,7 +264,11 @@ fn look(path: &Path) -> Result<NamedPath, FindError> {
     }
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
     match read_header(path).map_err(io)? {
-        Err(HeaderError::NotAPart) => Ok(NamedPath::Bundle(path.to_owned())),
+        Err(HeaderError::NotAPart) => match first_piece(path) {
+            Some(first) => Err(FindError::Pieces { first }),
+            None => Ok(NamedPath::Bundle(path.to_owned())),
+        },
+        Ok(header) if is_followed_by_part(path, &header) => Err(FindError::Concatenated { path: path.to_owned() }),
         Err(source @ HeaderError::Format { .. }) => Err(FindError::Header { path: path.to_owned(), source }),
         header => {
             let wanted = header.as_ref().ok().map(|header| header.set.clone());
@@ -250,6 +279,21 @@ fn look(path: &Path) -> Result<NamedPath, FindError> {
             Ok(NamedPath::Parts { folder: folder.to_owned(), wanted, candidates })
         }
     }
+}
+
+/// The first of the pieces that `split` or 7-Zip made of a bundle, if this file is one of several.
+fn first_piece(path: &Path) -> Option<PathBuf> {
+    ArchiveFormat::of_name(Path::new(path.file_stem()?)).ok()?;
+    let pairs = [["000", "001"], ["001", "002"], ["00", "01"], ["01", "02"], ["aa", "ab"], ["partaa", "partab"]];
+    let pairs = pairs.map(|pair| pair.map(|end| path.with_extension(end)));
+    let is_piece = |piece: &PathBuf| matches!(read_header(piece), Ok(Err(HeaderError::NotAPart)));
+    let is_numbered = |[first, _]: &[PathBuf; 2]| first.as_os_str().len() == path.as_os_str().len();
+    pairs.into_iter().filter(is_numbered).find(|pair| pair.iter().all(is_piece)).map(|[first, _]| first)
+}
+
+fn is_followed_by_part(path: &Path, header: &PartHeader) -> bool {
+    let mut magic = [0; MAGIC.len()];
+    disk::open(path).and_then(|file| file.read_exact_at(&mut magic, header.file_size())).is_ok() && magic == MAGIC
 }
 
 fn name_of(path: &Path) -> String {

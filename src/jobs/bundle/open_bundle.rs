@@ -68,9 +68,8 @@ impl GatheredBundles {
 
 /// The bundles that lie in these files and folders. Parts of others that lie beside them are told of and left alone.
 pub fn sources(paths: &[PathBuf], events: &Events) -> Result<Vec<BundleLocation>, JobError> {
-    let found = parts::find(paths).map_err(|error| {
-        JobError::new(Kind::Bundle, error.to_string()).hint("name the bundle from kk artifact export with -a FILE")
-    })?;
+    let found =
+        parts::find(paths).map_err(|error| JobError::new(Kind::Bundle, error.to_string()).hint(error.hint()))?;
     for stray in &found.strays {
         let message = format!("{} belongs to another bundle and is skipped.", stray.display());
         events.emit(Event::Note { message });
