@@ -524,3 +524,16 @@ mod damage {
         }
     }
 }
+
+#[test]
+fn errors_name_their_cause_and_not_its_consequences() {
+    let errors = ["capital", "indented"].map(|name| errors_of_cluster(&format!("cluster-{name}.yaml")));
+    insta::assert_snapshot!(errors.join("\n"));
+}
+
+#[test]
+fn a_backslash_in_a_login_is_noted() {
+    let notes = view::run(Path::new(&fixture("cluster-backslash.yaml"))).expect("is shown").notes.join("\n");
+    assert!(notes.contains("user has a tab") && notes.contains("password has a tab"), "{notes}");
+    assert!(!notes.contains("hunter"), "{notes}");
+}

@@ -2,7 +2,7 @@
 //!
 //! Only the parts of JSON schema that schemars derives from our structs are understood: `type`, `properties`,
 //! `required`, `additionalProperties`, `items`, `$ref` into `$defs`, `anyOf` (with null, or of text and keys with values),
-//! `enum`, `oneOf` with `const`.
+//! `enum`, `oneOf` with `const`. `x-hint` is the hint for an invalid number, and `x-hints` has those for unknown keys.
 
 use serde_json::{Map, Value};
 
@@ -181,6 +181,12 @@ impl<'s> SchemaReader<'s> {
             _ => "",
         };
         let (message, hint) = match scalar.odd {
+            _ if (is_secret || LOGINS.contains(&name)) && scalar.has_escaped_control => (
+                format!(
+                    "{path} has a tab, a line break or another control character: in double quotes, a backslash begins an escape"
+                ),
+                "use single quotes for text with a backslash in it".into(),
+            ),
             Some(OddText::Quotes(sign)) => (
                 format!("{path} begins with {sign}, which is not a quote of YAML"),
                 "write \" before and after it".into(),
@@ -230,7 +236,8 @@ impl<'s> SchemaReader<'s> {
     fn integer(&mut self, at: Position, scalar: &Scalar, schema: &Schema<'s>, path: &YamlPath) -> Option<Value> {
         let Some(number) = scalar::integer(&scalar.text) else {
             let message = format!("{path} must be a whole number, not {}", quoted(scalar));
-            self.problem(at, Problem::new(path.clone(), message));
+            let hint = schema.get("x-hint").and_then(Value::as_str).map(str::to_owned);
+            self.problem(at, Problem { hint, ..Problem::new(path.clone(), message) });
             return None;
         };
         let format = schema.get("format").and_then(Value::as_str);
@@ -294,6 +301,12 @@ impl<'s> SchemaReader<'s> {
                 self.problem(entry.key_at, problem);
             }
             let property_schema = self.resolve_for(property, &entry.value);
+            // In a map of the user's own keys, one whose value cannot be right may belong to a mapping around it.
+            let is_misshapen = matches!(entry.value.content, NodeContent::Mapping(_))
+                && property_schema.kind.is_some_and(|kind| kind != "object");
+            if known.is_none() && is_misshapen && self.is_moved(mapping, index, entry, schema, path) {
+                continue;
+            }
             let value = self.value(&entry.value, &property_schema, &path.key(&entry.key));
             match value {
                 Some(value) => {
@@ -349,7 +362,8 @@ impl<'s> SchemaReader<'s> {
                 .hint("text with a comma in it needs quotes around it");
             return self.problem(entry.key_at, problem);
         }
-        if self.is_moved(mapping, index, entry, schema, path) {
+        let hint = schema.get("x-hints").and_then(|hints| hints[&entry.key].as_str());
+        if hint.is_none() && self.is_moved(mapping, index, entry, schema, path) {
             return;
         }
         let taken: Vec<&str> = mapping.entries.iter().map(|entry| entry.key.as_str()).collect();
@@ -364,10 +378,11 @@ impl<'s> SchemaReader<'s> {
             None => format!("unknown key {:?}{place}", entry.key),
         };
         let problem = Problem::new(path.key(&entry.key), message);
-        let problem = match near {
-            Some(near) => problem.hint(format!("did you mean \"{near}\"?")),
-            None if stray => problem,
-            None => match self.elsewhere(self.root, &entry.key, &YamlPath::default(), 0) {
+        let problem = match (hint, near) {
+            (Some(hint), _) => problem.hint(hint),
+            (None, Some(near)) => problem.hint(format!("did you mean \"{near}\"?")),
+            (None, None) if stray => problem,
+            (None, None) => match self.elsewhere(self.root, &entry.key, &YamlPath::default(), 0) {
                 Some(place) => problem.hint(format!("\"{}\" is a key of {place}", entry.key)),
                 None => problem,
             },
@@ -408,7 +423,13 @@ impl<'s> SchemaReader<'s> {
                 NodeContent::Mapping(inner) => inner.entry(key).is_none(),
                 _ => before.value.is_null(),
             };
-            lacks && knows(*inside)
+            // An empty map of the user's own keys takes one that has fields of its values.
+            let values =
+                schema.properties().and_then(|all| self.resolve(all.get(&before.key)?).get("additionalProperties"));
+            let fields = values.and_then(|values| self.resolve(values).properties()).filter(|_| before.value.is_null());
+            let fits =
+                |inner: &Mapping| fields.is_some_and(|all| inner.entries.iter().any(|one| all.contains_key(&one.key)));
+            lacks && (knows(*inside) || matches!(&entry.value.content, NodeContent::Mapping(inner) if fits(inner)))
         });
         let Some((parent, _)) = home else { return false };
         let (name, home) = (parent.key.clone(), path.key(&parent.key));

@@ -37,6 +37,8 @@ pub struct Scalar {
     pub odd: Option<OddText>,
     /// It is plain and ends at a `#` that begins no usual comment: `Qwer #1234`.
     pub is_cut: bool,
+    /// It is in double quotes, where a backslash has made a control character: `"CORP\tom"`.
+    pub has_escaped_control: bool,
 }
 
 /// Keys and values in the order of the file.

@@ -138,7 +138,12 @@ impl Builder<'_> {
                 let plain = style == ScalarStyle::Plain && !self.is_text(at, tag.as_deref());
                 let odd = odd(&text, plain).filter(|odd| style != ScalarStyle::DoubleQuoted || self.is_typed(at, *odd));
                 let is_cut = style == ScalarStyle::Plain && self.is_cut(&span.end);
-                let scalar = Scalar { text: text.into_owned(), plain, odd, is_cut };
+                // A key in PEM has several line breaks, and any secret may end with one.
+                let inner = text.trim_end_matches('\n');
+                let has_escaped_control = style == ScalarStyle::DoubleQuoted
+                    && inner.contains(char::is_control)
+                    && !inner.contains("-----BEGIN");
+                let scalar = Scalar { text: text.into_owned(), plain, odd, is_cut, has_escaped_control };
                 self.finish(YamlNode { at, content: NodeContent::Scalar(scalar) }, anchor);
             }
             Event::SequenceStart(_, anchor, tag) => {

@@ -11,6 +11,8 @@ pub const MASTER: &str = "master";
 pub fn check(spec: &ClusterSpec, problems: &mut Problems) {
     let all = YamlPath::of("spec.roleGroups");
     let known: Vec<&str> = spec.hosts.iter().map(|host| host.name.as_str()).collect();
+    // An invalid name of a host has its own error, whose hint is the name that the roles use.
+    let corrected: Vec<String> = known.iter().map(|name| name.to_lowercase().replace('_', "-")).collect();
     for (role, members) in &spec.role_groups.0 {
         let mut seen: Vec<String> = Vec::new();
         for (index, member) in members.iter().enumerate() {
@@ -26,7 +28,7 @@ pub fn check(spec: &ClusterSpec, problems: &mut Problems) {
             for name in names {
                 if seen.contains(&name) {
                     problems.add(path.clone(), format!("role {role} names host {name:?} twice"));
-                } else if !known.contains(&name.as_str()) {
+                } else if !known.contains(&name.as_str()) && !corrected.contains(&name) {
                     let message = format!("role {role} names host {name:?}, which is not in spec.hosts");
                     problems.push(Problem::new(path.clone(), message).did_you_mean(&name, known.iter().copied()));
                 }
