@@ -135,6 +135,8 @@ pub struct ImageManifest {
     pub config: Descriptor,
     /// From the bottom up.
     pub layers: Vec<Descriptor>,
+    /// Layers that the registry need not have, each with the URL that it is published at.
+    pub foreign: Vec<(Digest, String)>,
 }
 
 impl ImageManifest {
@@ -232,6 +234,10 @@ fn read_index(index: oci::OciImageIndex, media_type: &str) -> Result<Index, Docu
 fn read_image(image: oci::OciImageManifest, media_type: &str) -> Result<ImageManifest, DocumentError> {
     bounded(image.layers.len())?;
     let config = descriptor(0, &image.config.digest, image.config.size, image.config.media_type)?;
+    let url = |layer: &oci::OciDescriptor| {
+        Some((layer.digest.parse().ok()?, printable::address(layer.urls.as_ref()?.first()?)))
+    };
+    let foreign = image.layers.iter().filter_map(url).collect();
     let layers = image
         .layers
         .into_iter()
@@ -242,7 +248,7 @@ fn read_image(image: oci::OciImageManifest, media_type: &str) -> Result<ImageMan
     if !artifact_type.is_empty() && !is_media_type(&artifact_type) {
         return Err(DocumentError::MediaType { media_type: printable::value(&artifact_type) });
     }
-    let image = ImageManifest { media_type: media_type.into(), artifact_type, config, layers };
+    let image = ImageManifest { media_type: media_type.into(), artifact_type, config, layers, foreign };
     let size = image.blobs().try_fold(0u64, |sum, blob| sum.checked_add(blob.size));
     size.filter(|size| *size < LARGEST_IMAGE).ok_or(DocumentError::Huge)?;
     Ok(image)

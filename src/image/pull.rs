@@ -73,3 +73,13 @@ fn accepting(mut call: Call<'_>) -> Call<'_> {
 pub(super) fn announced_digest(response: &Response) -> Option<Digest> {
     response.headers().get("docker-content-digest")?.to_str().ok()?.parse().ok()
 }
+
+/// Whether a repository has a blob.
+pub async fn has_blob(client: &RegistryClient, repository: &str, digest: &Digest) -> Result<bool, RegistryError> {
+    let subject = client.subject(repository, format!("looking for blob {digest}"));
+    let url = client.transport().url(&format!("{repository}/blobs/{digest}"))?;
+    match client.call(&Call::new(Method::HEAD, url, subject), &TokenScope::pull(repository)).await {
+        Err(error) if error.is_not_found() => Ok(false),
+        answer => answer.map(|_| true),
+    }
+}

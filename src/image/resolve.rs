@@ -1,5 +1,6 @@
 //! What a reference means today, down to the digest of every blob.
 
+use crate::digest::Digest;
 use crate::oci::platform::{self, Platform};
 use crate::oci::{Artifact, Image, ImagePlatform, Reference};
 
@@ -27,13 +28,15 @@ pub struct ResolvedImage {
     pub documents: Vec<RawDocument>,
     /// Config and layers of all manifests, each once, in the order in which they are met.
     pub blobs: Vec<Descriptor>,
+    /// Those of them that the registry need not have, each with its URL.
+    pub foreign: Vec<(Digest, String)>,
 }
 
 impl ResolvedImage {
     fn start(reference: String, mut top: RawDocument, media_type: &str) -> Self {
         top.media_type = media_type.to_owned();
         let image = Image::new(reference, top.digest, media_type, Vec::new());
-        Self { image, documents: vec![top], blobs: Vec::new() }
+        Self { image, documents: vec![top], blobs: Vec::new(), foreign: Vec::new() }
     }
 
     fn add(&mut self, platform: Option<Platform>, document: RawDocument, content: &ImageManifest) {
@@ -52,6 +55,7 @@ impl ResolvedImage {
                 self.blobs.push(blob.clone());
             }
         }
+        self.foreign.extend(content.foreign.iter().cloned());
         self.add_document(document, &content.media_type);
     }
 

@@ -118,3 +118,30 @@ async fn a_part_of_a_pinned_index_keeps_no_other_image_from_a_registry() {
     assert!(success(push(&[])).contains("1 of 2 images pushed"));
     assert!(success(push(&[])).contains("has all 2 images"));
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_foreign_layer_is_named_with_its_url() {
+    let world = World::new().await;
+    let config = r#"{"architecture":"amd64","os":"linux"}"#;
+    let digest = |bytes: &str| Digest::of(bytes.as_bytes());
+    let manifest = serde_json::json!({
+        "schemaVersion": 2,
+        "mediaType": "application/vnd.docker.distribution.manifest.v2+json",
+        "config": { "mediaType": "application/vnd.docker.container.image.v1+json", "digest": digest(config), "size": config.len() },
+        "layers": [{
+            "mediaType": "application/vnd.docker.image.rootfs.foreign.diff.tar.gzip",
+            "digest": digest("layer"),
+            "size": 5,
+            "urls": ["https://layers.example.com/base"],
+        }],
+    });
+    // The real registry refuses such a manifest.
+    world.files.put("/v2/", "{}");
+    world.files.put("/v2/team/windows/manifests/v1", manifest.to_string());
+    world.files.put(&format!("/v2/team/windows/blobs/{}", digest(config)), config);
+    let head = "apiVersion: kubekey.kubesphere.io/v1alpha2\nkind: Manifest\nmetadata: {name: small}\n";
+    world.write("manifest.yaml", &format!("{head}spec: {{arches: [amd64], images: ['other.test/team/windows:v1']}}\n"));
+    let mut export = world.kk(&["artifact", "export", "-m", "manifest.yaml", "-o", "small.tar"]);
+    let (_, stderr) = failure(export.env("KK_MIRROR", format!("other.test={}", world.files.base())).output().unwrap());
+    assert!(stderr.contains("a foreign layer, which is at https://layers.example.com/base"), "{stderr}");
+}

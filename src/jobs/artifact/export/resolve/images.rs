@@ -6,7 +6,7 @@ use std::path::Path;
 use super::{ExportFinding, LocatedFile, ResolvedBlob, Resolver, one_line, saved, sift};
 use crate::fetch::BlobError;
 use crate::image::attached::attached;
-use crate::image::{PlatformSelection, RegistryError, ResolvedImage, resolve};
+use crate::image::{PlatformSelection, RegistryError, ResolvedImage, pull, resolve};
 use crate::jobs::artifact::export::images::WantedImage;
 use crate::manifest::lock::{LockedBlob, LockedImage};
 use crate::manifest::{ALL, Signatures};
@@ -39,7 +39,10 @@ impl Resolver<'_> {
         let pinned = locked.map(|(_, locked)| reference.pinned(locked.image.digest));
         let asked_for = pinned.as_ref().unwrap_or(reference);
         match self.ask(asked_for, &wanted.selection).await {
-            Ok(resolved) => Ok(self.keep(wanted, resolved).map_err(|error| format!("{name}: {}", one_line(&error)))?),
+            Ok(resolved) => {
+                self.refuse_foreign(reference, &resolved).await?;
+                Ok(self.keep(wanted, resolved).map_err(|error| format!("{name}: {}", one_line(&error)))?)
+            }
             Err(error) if pinned.is_some() && error.is_not_found() => Err(self.gone(&name, &asked_for.target())),
             Err(RegistryError::MissingPlatform { missing, available, .. }) => {
                 Err(ExportFinding::told(missing_platform(&name, &missing, available, &wanted.selection)))
@@ -59,6 +62,22 @@ impl Resolver<'_> {
         }
     }
 
+    /// Nodes would download a foreign layer from its URL, so it cannot be delivered unless the registry has a copy.
+    async fn refuse_foreign(&self, reference: &Reference, resolved: &ResolvedImage) -> LocatedFile<()> {
+        for (digest, url) in &resolved.foreign {
+            let asking = async {
+                let (client, repository) = self.registries.client(reference)?;
+                pull::has_blob(&client, &repository, digest).await
+            };
+            if !asking.await.map_err(|error| ExportFinding::of_registry(&reference.to_string(), &error))? {
+                return Err(ExportFinding::told(format!(
+                    "{reference} has a foreign layer, which is at {url} and not in the registry: docker pull and docker save it, and name the archive in localPath"
+                )));
+            }
+        }
+        Ok(())
+    }
+
     /// An image from an archive on this machine. It is read again each time, as its user may have built it again.
     async fn saved(&self, wanted: &WantedImage, archive: &Path) -> LocatedFile<(LockedImage, Vec<ResolvedBlob>)> {
         let (reference, path, cache) = (wanted.reference.clone(), archive.to_owned(), self.cache.clone());
@@ -66,21 +85,28 @@ impl Resolver<'_> {
         let told =
             |reason: String| ExportFinding::told(format!("{}, {}: {reason}", wanted.reference, archive.display()));
         let read = reading.map_err(|error| told(error.to_string()))?.map_err(|error| told(one_line(&error)))?;
-        let (image, platform, blobs) = read;
-        if let PlatformSelection::Platforms(asked) = &wanted.selection
-            && let Err(missing) = choose(asked, &[Some(platform.clone())])
-        {
-            let missing: Vec<String> = missing.iter().map(Platform::to_string).collect();
-            let name = wanted.reference.to_string();
-            return Err(ExportFinding::told(missing_platform(
-                &name,
-                &missing,
-                vec![platform.to_string()],
-                &wanted.selection,
-            )));
-        }
+        let offers: Vec<Option<Platform>> = read.iter().map(|one| Some(one.platform.clone())).collect();
+        let chosen: BTreeSet<usize> = match &wanted.selection {
+            PlatformSelection::Platforms(asked) => {
+                let chosen = choose(asked, &offers).map_err(|missing| {
+                    let missing: Vec<String> = missing.iter().map(Platform::to_string).collect();
+                    let available = read.iter().map(|one| one.platform.to_string()).collect();
+                    ExportFinding::told(missing_platform(
+                        &wanted.reference.to_string(),
+                        &missing,
+                        available,
+                        &wanted.selection,
+                    ))
+                });
+                chosen?.into_iter().collect()
+            }
+            _ => (0..read.len()).collect(),
+        };
+        let chosen: Vec<_> = chosen.into_iter().filter_map(|index| read.get(index)).collect();
+        let (image, blobs) =
+            saved::join(&wanted.reference, &chosen, self.cache).map_err(|error| told(one_line(&error)))?;
         let blobs = blobs.into_iter().map(|blob| ResolvedBlob {
-            document: blob.digest == image.digest,
+            document: image.is_document(&blob.digest),
             reference: wanted.reference.clone(),
             locked: false,
             blob,

@@ -6,10 +6,11 @@ use std::io::{self, Read};
 use std::path::{Component, Path, PathBuf};
 
 use serde::Deserialize;
-use serde_json::json;
+use serde_json::{Value, json};
 
+use crate::digest::Digest;
 use crate::fetch::{Cache, Cached, FetchError};
-use crate::image::manifest::{DocumentError, LARGEST_DOCUMENT, read_platform};
+use crate::image::manifest::{self, DocumentContent, DocumentError, LARGEST_DOCUMENT, read_platform};
 use crate::jobs::artifact::convert::unpacked;
 use crate::manifest::lock::LockedBlob;
 use crate::oci::{Image, ImagePlatform, Platform, Reference};
@@ -17,8 +18,14 @@ use crate::printable;
 
 /// Media types of the image specification ("Media Types").
 const MANIFEST: &str = "application/vnd.oci.image.manifest.v1+json";
+const INDEX: &str = "application/vnd.oci.image.index.v1+json";
 const CONFIG: &str = "application/vnd.oci.image.config.v1+json";
 const LAYER: &str = "application/vnd.oci.image.layer.v1.tar";
+
+/// So many entries of an index are looked at.
+const MOST_PLATFORMS: usize = 64;
+
+type Files = BTreeMap<PathBuf, SavedFile>;
 
 /// Why an archive does not give an image.
 #[derive(Debug, thiserror::Error)]
@@ -55,50 +62,113 @@ enum SavedFile {
     Link(PathBuf),
 }
 
-/// Puts an image into the cache, as a registry would have it. Gives the image, its platform, and its blobs.
-pub(super) fn read(
-    archive: &Path,
-    reference: &Reference,
-    cache: &Cache,
-) -> Result<(Image, Platform, Vec<LockedBlob>), SavedError> {
+/// One platform of a saved image.
+#[derive(Debug)]
+pub(super) struct SavedImage {
+    pub platform: Platform,
+    /// Its manifest, its configuration and its layers.
+    blobs: Vec<LockedBlob>,
+}
+
+/// Puts an image into the cache, as a registry would have it: the platform of `manifest.json` first, then the others of the archive.
+pub(super) fn read(archive: &Path, reference: &Reference, cache: &Cache) -> Result<Vec<SavedImage>, SavedError> {
     let (index, files) = unpack(archive, cache)?;
     let saved = choose(serde_json::from_slice(&index)?, reference)?;
-    let (config, _) = find(&files, &saved.config)?;
+    let others = other_platforms(&files, &saved);
+    let others = others.iter().filter_map(|other| one_platform(&files, other, cache).ok());
+    let first = one_platform(&files, &saved, cache)?;
+    // Attestations are for the platform `unknown`.
+    Ok([first].into_iter().chain(others.filter(|other| other.platform.os != "unknown")).collect())
+}
+
+/// One image of these platforms, with its blobs.
+pub(super) fn join(
+    reference: &Reference,
+    platforms: &[&SavedImage],
+    cache: &Cache,
+) -> Result<(Image, Vec<LockedBlob>), SavedError> {
+    let of_platform = |one: &&SavedImage| ImagePlatform {
+        platform: one.platform.to_string(),
+        manifest: one.blobs[0].digest,
+        blobs: one.blobs[1..].iter().map(|blob| blob.digest).collect(),
+    };
+    let mut blobs: Vec<LockedBlob> = platforms.iter().flat_map(|one| one.blobs.clone()).collect();
+    if platforms.len() > 1 {
+        let with_platform = |one: &&SavedImage| {
+            let (mut entry, Platform { os, arch, variant }) = (entry(&one.blobs[0]), &one.platform);
+            entry["platform"] = json!({ "architecture": arch, "os": os });
+            if !variant.is_empty() {
+                entry["platform"]["variant"] = json!(variant);
+            }
+            entry
+        };
+        let index = json!({ "schemaVersion": 2, "mediaType": INDEX, "manifests": platforms.iter().map(with_platform).collect::<Vec<_>>() });
+        blobs.insert(0, blob(&cache.insert(index.to_string().as_bytes())?, INDEX.into()));
+    }
+    let top = blobs.first().ok_or(SavedError::Form)?;
+    let mut image =
+        Image::new(reference.to_string(), top.digest, &top.media_type, platforms.iter().map(of_platform).collect());
+    image.sort();
+    Ok((image, blobs))
+}
+
+fn blob(cached: &Cached, media_type: String) -> LockedBlob {
+    LockedBlob { digest: cached.measured.sha256, size: cached.measured.size, media_type }
+}
+
+fn entry(blob: &LockedBlob) -> Value {
+    json!({ "mediaType": blob.media_type, "digest": blob.digest, "size": blob.size })
+}
+
+fn document(files: &Files, path: &str) -> Result<Vec<u8>, SavedError> {
     let mut bytes = Vec::new();
-    config.open()?.take(LARGEST_DOCUMENT).read_to_end(&mut bytes)?;
-    let platform = read_platform(&bytes)?.unwrap_or_else(|| Platform {
+    find(files, path)?.0.open()?.take(LARGEST_DOCUMENT).read_to_end(&mut bytes)?;
+    Ok(bytes)
+}
+
+fn one_platform(files: &Files, saved: &Saved, cache: &Cache) -> Result<SavedImage, SavedError> {
+    let platform = read_platform(&document(files, &saved.config)?)?.unwrap_or_else(|| Platform {
         os: "linux".into(),
         arch: crate::host::local::own_arch().into(),
         variant: String::new(),
     });
-    let blob = |cached: &Cached, media_type: String| LockedBlob {
-        digest: cached.measured.sha256,
-        size: cached.measured.size,
-        media_type,
-    };
-    let mut blobs = vec![blob(config, CONFIG.into())];
+    let mut blobs = vec![blob(find(files, &saved.config)?.0, CONFIG.into())];
     for path in &saved.layers {
-        let (layer, is_gzip) = find(&files, path)?;
+        let (layer, is_gzip) = find(files, path)?;
         blobs.push(blob(layer, if is_gzip { format!("{LAYER}+gzip") } else { LAYER.into() }));
     }
-    let entry = |blob: &LockedBlob| json!({ "mediaType": blob.media_type, "digest": blob.digest, "size": blob.size });
     let layers: Vec<_> = blobs.iter().skip(1).map(entry).collect();
-    let document =
+    let manifest =
         json!({ "schemaVersion": 2, "mediaType": MANIFEST, "config": blobs.first().map(entry), "layers": layers });
-    let manifest = cache.insert(document.to_string().as_bytes())?;
-    let digest = manifest.measured.sha256;
-    let of_platform = ImagePlatform {
-        platform: platform.to_string(),
-        manifest: digest,
-        blobs: blobs.iter().map(|blob| blob.digest).collect(),
+    blobs.insert(0, blob(&cache.insert(manifest.to_string().as_bytes())?, MANIFEST.into()));
+    Ok(SavedImage { platform, blobs })
+}
+
+/// With the containerd image store, Docker names one platform in `manifest.json`, and `index.json` leads to an index of all.
+fn other_platforms(files: &Files, saved: &Saved) -> Vec<Saved> {
+    let path = |digest: &Digest| format!("blobs/sha256/{}", digest.hex());
+    let content = |path: &str| manifest::read(&document(files, path).ok()?, "").ok();
+    let entries = |path_of_index: &str| match content(path_of_index) {
+        Some(DocumentContent::Index(index)) => {
+            index.entries.iter().take(MOST_PLATFORMS).map(|one| path(&one.descriptor.digest)).collect()
+        }
+        _ => Vec::new(),
     };
-    let image = Image::new(reference.to_string(), digest, MANIFEST, vec![of_platform]);
-    blobs.insert(0, blob(&manifest, MANIFEST.into()));
-    Ok((image, platform, blobs))
+    let image = |manifest: &String| match content(manifest)? {
+        DocumentContent::Image(image) => {
+            let layers = image.layers.iter().map(|layer| path(&layer.digest)).collect();
+            Some(Saved { config: path(&image.config.digest), repo_tags: None, layers })
+        }
+        DocumentContent::Index(_) => None,
+    };
+    let mut indexes =
+        entries("index.json").into_iter().map(|index| entries(&index).iter().filter_map(image).collect::<Vec<_>>());
+    let own = indexes.find(|images| images.iter().any(|one| one.config == saved.config));
+    own.into_iter().flatten().filter(|one| one.config != saved.config).collect()
 }
 
 /// Keeps all files of the archive, by their paths, and gives `manifest.json`.
-fn unpack(archive: &Path, cache: &Cache) -> Result<(Vec<u8>, BTreeMap<PathBuf, SavedFile>), SavedError> {
+fn unpack(archive: &Path, cache: &Cache) -> Result<(Vec<u8>, Files), SavedError> {
     let (mut index, mut files) = (None, BTreeMap::new());
     let mut entries = tar::Archive::new(unpacked(archive)?);
     for entry in entries.entries()? {
@@ -140,7 +210,7 @@ fn choose(mut all: Vec<Saved>, reference: &Reference) -> Result<Saved, SavedErro
     Err(SavedError::Another { known })
 }
 
-fn find<'f>(files: &'f BTreeMap<PathBuf, SavedFile>, path: &str) -> Result<(&'f Cached, bool), SavedError> {
+fn find<'f>(files: &'f Files, path: &str) -> Result<(&'f Cached, bool), SavedError> {
     let missing = || SavedError::Missing { path: printable::value(path) };
     let mut at = PathBuf::from(path);
     // A link leads to a file, and no further.
@@ -192,6 +262,49 @@ mod tests {
         path
     }
 
+    fn read_all(archive: &Path, reference: &Reference, cache: &Cache) -> (Image, Vec<LockedBlob>) {
+        let saved = read(archive, reference, cache).unwrap();
+        join(reference, &saved.iter().collect::<Vec<_>>(), cache).unwrap()
+    }
+
+    fn platforms(image: &Image) -> Vec<&str> {
+        image.platforms.iter().map(|one| one.platform.as_str()).collect()
+    }
+
+    #[tokio::test]
+    async fn platforms_that_only_the_oci_index_names_are_read() {
+        let directory = tempfile::tempdir().unwrap();
+        let cache = Cache::open(directory.path().join("cache"), &silent()).await.unwrap();
+        let path = directory.path().join("two.tar");
+        let mut tar = tar::Builder::new(std::fs::File::create(&path).unwrap());
+        let mut add = |path: &str, content: &str| {
+            let mut header = tar::Header::new_gnu();
+            header.set_size(content.len() as u64);
+            tar.append_data(&mut header, path, content.as_bytes()).unwrap();
+        };
+        let path_of = |content: &str| format!("blobs/sha256/{}", Digest::of(content.as_bytes()).hex());
+        let mut blob = |media_type: &str, content: &str| {
+            add(&path_of(content), content);
+            json!({ "mediaType": media_type, "digest": Digest::of(content.as_bytes()), "size": content.len() })
+        };
+        let config = |os: &str, arch: &str| json!({ "os": os, "architecture": arch }).to_string();
+        let manifests = [("linux", "amd64"), ("linux", "arm64"), ("unknown", "unknown")].map(|(os, arch)| {
+            let (config, layer) = (blob(CONFIG, &config(os, arch)), blob(LAYER, arch));
+            let manifest = json!({ "schemaVersion": 2, "mediaType": MANIFEST, "config": config, "layers": [layer] });
+            blob(MANIFEST, &manifest.to_string())
+        });
+        let index = |manifests: &[Value]| json!({ "schemaVersion": 2, "mediaType": INDEX, "manifests": manifests });
+        let top = blob(INDEX, &index(&manifests).to_string());
+        add("index.json", &index(&[top]).to_string());
+        let first = json!([{ "Config": path_of(&config("linux", "amd64")), "Layers": [path_of("amd64")] }]);
+        add("manifest.json", &first.to_string());
+        tar.finish().unwrap();
+
+        let (image, blobs) = read_all(&path, &"example/shop:dev".parse().unwrap(), &cache);
+        assert_eq!(platforms(&image), ["linux/amd64", "linux/arm64"]);
+        assert_eq!((blobs[0].media_type.as_str(), blobs.len()), (INDEX, 7));
+    }
+
     #[tokio::test]
     async fn an_image_of_docker_save_becomes_one_of_a_registry() {
         let folder = tempfile::tempdir().unwrap();
@@ -200,13 +313,13 @@ mod tests {
         let shop = r#"{"Config":"c.json","RepoTags":["example/shop:dev"],"Layers":["one/layer.tar","two/layer.tar"]}"#;
         let other = r#"{"Config":"c.json","RepoTags":["example/other:1"],"Layers":[]}"#;
         let path = archive(folder.path(), &format!("[{other},{shop}]"), true);
-        let (image, platform, blobs) = read(&path, &reference, &cache).unwrap();
-        assert_eq!((platform.to_string().as_str(), image.platforms.len(), blobs.len()), ("linux/amd64", 1, 4));
+        let (image, blobs) = read_all(&path, &reference, &cache);
+        assert_eq!((platforms(&image), blobs.len()), (vec!["linux/amd64"], 4));
         assert_eq!((blobs[2].digest, blobs[3].digest), (Digest::of(b"layer"), Digest::of(b"layer")));
         assert!(blobs.iter().all(|blob| cache.find(&blob.digest).unwrap().is_some()));
         assert_eq!(blobs[0].digest, image.digest);
         // The same archive is the same image.
-        assert_eq!(read(&path, &reference, &cache).unwrap().0, image);
+        assert_eq!(read_all(&path, &reference, &cache).0, image);
 
         let said =
             |images: &str| read(&archive(folder.path(), images, false), &reference, &cache).unwrap_err().to_string();
