@@ -75,6 +75,23 @@ pub fn parse_quantity(text: &str) -> Option<u64> {
     number.parse::<u64>().ok()?.checked_mul(unit)
 }
 
+/// Any quantity of Kubernetes that is not negative: `1.5Gi`, `500m`, `1e9`.
+pub fn parse_amount(text: &str) -> Option<f64> {
+    let number = text.trim_end_matches(|last: char| last.is_ascii_alphabetic());
+    let power = |letter: &str| ["K", "M", "G", "T", "P", "E"].into_iter().zip(1..).find(|(one, _)| *one == letter);
+    let factor = match &text[number.len()..] {
+        "" => 1.0,
+        "m" => 0.001,
+        "k" => 1000.0,
+        "K" => return None,
+        suffix => match suffix.strip_suffix('i') {
+            Some(letter) => 1024f64.powi(power(letter)?.1),
+            None => 1000f64.powi(power(suffix)?.1),
+        },
+    };
+    number.parse::<f64>().ok().map(|number| number * factor).filter(|amount| amount.is_finite() && *amount >= 0.0)
+}
+
 /// A size as Kubernetes writes it when it is asked for an object: `8Gi` for `8192Mi`.
 pub fn canonical_quantity(text: &str) -> Option<String> {
     let size = parse_quantity(text)?;

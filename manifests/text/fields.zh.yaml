@@ -340,22 +340,14 @@
 "kk app backup applies it": 由 kk app backup 应用
 "Reference of the image, with a tag or a digest.": 镜像地址，带 tag 或摘要。
 "Number of pods. Default: 1, which is also the most for a store.": Pod 的数量。默认为 1；保存数据的部分最多也只能是 1。
-"Command with its arguments, instead of that of the image.": 命令及其参数，代替镜像自带的命令。
 "Port that the pods listen on. Others reach them by the name of the service and this port.": Pod 监听的端口。其他服务用本服务的名称和这个端口访问它。
 "Host name under which an ingress controller of the cluster serves the port.": 集群的 ingress 控制器对外提供这个端口时使用的域名。
 "Port on every node, from 30000 to 32767, for clients outside the cluster.": 每个节点上的端口，范围是 30000 到 32767，供集群外的客户端访问。
 "Environment variables.": 环境变量。
-"Files in the pods: path → a text file beside the Application, or {{ name }} for the answer to a setting.": Pod 中的文件：路径 → 应用文件旁边的文本文件，或 {{ 名称 }}，表示某项设置的答案。
 "A volume for each pod, which stays when the application is removed.": 每个 Pod 一个卷。移除应用时，卷会保留。
 "Where it is in the pod.": 在 Pod 中的路径。
 "Size, such as 10Gi. A later version can have a larger one if the StorageClass of the site lets volumes grow.": 大小，例如 10Gi。如果现场的 StorageClass 允许扩容，以后的版本可以改大。
 "StorageClass. Without it, the default one of the cluster.": StorageClass。不填写时使用集群默认的。
-"Processor time and memory that each pod gets.": 每个 Pod 获得的 CPU 和内存。
-"Reserved processor time, such as 500m or 2.": 预留的 CPU，例如 500m 或 2。
-"Reserved memory, which is also the limit, such as 512Mi.": 预留的内存，同时也是上限，例如 512Mi。
-"Path of a page that answers with a status below 400 once a pod is ready. Without it, the port must accept connections.": 检查页面的路径：Pod 就绪后，它返回小于 400 的状态码。不填写时，端口能够连接即为就绪。
-"Path of a page that fails when a pod must be started again.": 检查页面的路径：它访问失败时，Pod 会重新启动。
-"hosts: pods of this service run on different hosts where there are enough.": hosts：主机足够多时，这个服务的 Pod 分布在不同的主机上。
 "Runs at these times instead of all the time, such as 0 3 * * *.": 只在这些时间运行，而不是一直运行，例如 0 3 * * *。
 "Installed only if this is true, such as {{ withSearch }}.": 只有它为 true 时才安装，例如 {{ withSearch }}。
 "Numeric user and group that the pods run as.": 运行 Pod 的用户和组的数字 ID。
@@ -380,7 +372,6 @@
 "A file of values beside this file. {{ name }} in it is the answer to a setting; {{ secrets }} is the name of the Secret that has the secret ones. Write {{ registry }} before the names of images: in clusters that kk did not install, it stands for the site's registry.": 本文件旁边的 values 文件。其中的 {{ 名称 }} 表示某项设置的答案；{{ secrets }} 是保存机密答案的 Secret 的名称。镜像名称前请写 {{ registry }}：在不是由 kk 安装的集群中，它表示现场的镜像仓库。
 "The services. They are installed, upgraded and rolled back together.": 服务。它们一起安装、升级和回滚。
 "A page that must answer when all is done.": 全部完成后必须能够访问的页面。
-"Name of the service.": 服务的名称。
 "Path of the page.": 页面的路径。
 "How long it may take, such as 5m. Default: 2m.": 最多等待多久，例如 5m。默认为 2m。
 "How long all services may take to become ready, such as 10m.": 所有服务最多用多久达到就绪，例如 10m。
@@ -456,3 +447,56 @@
 "permissive turns enforcement off, now and after a reboot. kk labels the files that it installs in either case. (kk)": "permissive 切换到宽容模式，重启后仍然有效。无论哪种设置，kk 都会给自己安装的文件打标签。（kk）"
 "permissive turns enforcement off; unchanged does not turn it on again": "permissive 切换到宽容模式；改回 unchanged 不会恢复强制模式"
 "rules are added, or the firewall is disabled; unchanged undoes neither": "添加规则或禁用防火墙；改为 unchanged 不会撤销"
+
+# Services, ports, alerts and dashboards of an Application
+"A PromQL query.": "PromQL 查询。"
+"A PromQL query. The alert fires while it has a result. Select your pods with namespace=\"{{ application }}\".": "PromQL 查询，有结果时告警触发。用 namespace=\"{{ application }}\" 选出自己的 Pod。"
+"A host name, or IP addresses separated by commas; usually {{ name }}. An IP address may have another port: 192.0.2.7:6380.": "主机名，或用逗号分隔的 IP 地址；通常写 {{ name }}。IP 地址可以另带端口：192.0.2.7:6380。"
+"A probe like ready. The pod is restarted when it fails.": "与 ready 格式相同的探针，失败时重启 Pod。"
+"Alert rules for the cluster's monitoring. They are installed, rolled back and removed with the application.": "集群监控的告警规则，随应用一起安装、回滚和删除。"
+"Arguments for the entry point of the image, or for run.": "传给镜像入口或 run 的参数。"
+"CPU and memory of each pod.": "每个 Pod 的 CPU 和内存。"
+"CPU limit, such as 2.": "CPU 上限，例如 2。"
+"Changes to the generated objects, by kind: Pod, Deployment, StatefulSet, CronJob, Service or Ingress. Items of lists are merged by name, and null deletes a field.": "按类型修改生成的对象：Pod、Deployment、StatefulSet、CronJob、Service 或 Ingress。列表项按 name 合并，null 表示删除字段。"
+"Command in the pod.": "在 Pod 中执行的命令。"
+"Command with its arguments. It replaces the entry point of the image.": "命令及其参数，会替换镜像的入口。"
+"Dashboards for the cluster's monitoring.": "集群监控的仪表盘。"
+"Default: /metrics.": "默认为 /metrics。"
+"Default: the first TCP port of the service.": "默认为服务的第一个 TCP 端口。"
+"Directories of the node: path in the pod → path on the node, with :ro for read-only. Backups do not contain them.": "节点上的目录：Pod 中的路径 → 节点上的路径，加 :ro 表示只读。备份不包含这些目录。"
+"Files in the pods: path → a text or binary file beside the Application, or {{ name }} for the answer to a setting.": "Pod 中的文件：路径 → Application 旁的文本或二进制文件，或用 {{ name }} 引用某个设置的值。"
+"For a setting without a default: a value that the export checks the application and its charts with.": "用于没有默认值的设置：导出时用这个值检查应用和 chart。"
+"Gives each pod a DNS name that survives restarts: web-0.web-pods, web-1.web-pods.": "给每个 Pod 一个重启后不变的 DNS 名称：web-0.web-pods、web-1.web-pods。"
+"How long the query must have a result before the alert fires, such as 5m.": "查询持续有结果多久才触发告警，例如 5m。"
+"Instead of path: several directories of the volume, by name, and where each is in the pod.": "代替 path：卷中的多个目录，名称 → 在 Pod 中的路径。"
+"Instead of port: several ports. Each is 8080, 1700/udp, or has the fields below.": "代替 port：多个端口。每项写 8080、1700/udp，或使用下列字段。"
+"Its port. Default: the first TCP port of the service. A Service of a chart needs it.": "端口。默认为服务的第一个 TCP 端口；chart 中的 Service 必须填写。"
+"Labels that a node must have to run the pods. An empty value is left out.": "运行这些 Pod 的节点必须带有的标签。值为空的标签会被忽略。"
+"Memory limit, such as 1Gi.": "内存上限，例如 1Gi。"
+"Name of each line, with labels in braces: {{pod}}.": "每条曲线的名称，标签写在花括号中：{{pod}}。"
+"Name of the port. Default: protocol and number, such as tcp-8080.": "端口名称。默认为协议加端口号，例如 tcp-8080。"
+"Name of the service, or of a Service of a chart.": "服务的名称，或 chart 中某个 Service 的名称。"
+"Number of the port.": "端口号。"
+"Only requests to address whose path begins with this go to the port. Default: /.": "只把 address 上以此开头的路径转发到该端口。默认为 /。"
+"Path of a page that answers with a status below 400.": "页面路径，返回的状态码应低于 400。"
+"Requested CPU, such as 500m or 2.": "CPU 请求值，例如 500m 或 2。"
+"Requested memory, such as 512Mi. It is also the limit, unless limits has another.": "内存请求值，例如 512Mi。limits 未另行指定时也是上限。"
+"Servers outside the cluster, such as a database of the site. Pods reach each by its name here.": "集群外的服务器，例如现场的数据库。Pod 通过这里的名称访问它们。"
+"TCP port that pods connect to.": "Pod 连接的 TCP 端口。"
+"The graphs, two in a row.": "图表，每行两个。"
+"The likely cause.": "可能的原因。"
+"The most that a pod may use.": "Pod 的资源上限。"
+"Title of the graph.": "图表的标题。"
+"Title of the page.": "页面的标题。"
+"Unit of the values, such as s, bytes or %.": "数值的单位，例如 s、bytes 或 %。"
+"What is wrong. It may have {{ $labels.pod }} and {{ $value }}.": "出了什么问题。可以使用 {{ $labels.pod }} 和 {{ $value }}。"
+"What the operator should do.": "运维人员应该怎么做。"
+"When a pod is ready: the path of a page, or a probe with the fields below. Default: the first TCP port accepts connections.": "Pod 何时就绪：页面路径，或使用下列字段的探针。默认为第一个 TCP 端口可以连接。"
+"Where the cluster's monitoring scrapes the pods.": "集群监控从哪里采集这些 Pod 的指标。"
+"action in Chinese.": "action 的中文。"
+"cause in Chinese.": "cause 的中文。"
+"hosts: pods run on different nodes where there are enough. separateHosts: never two on one node.": "hosts：节点足够时，Pod 分散到不同节点。separateHosts：同一节点上绝不运行两个。"
+"summary in Chinese.": "summary 的中文。"
+"tcp or udp.": "tcp 或 udp。"
+"true: all addresses are served over HTTPS, with the site's certificate or one from kk's CA.": "true：所有地址都使用 HTTPS，证书由现场提供或由 kk 的 CA 签发。"
+"warning or critical.": "warning 或 critical。"

@@ -8,6 +8,200 @@
 # `cargo test --lib messages::` prints the entries that are missing, ready to be pasted here.
 
 messages:
+  # application/answers
+  "The private key of that certificate, as PEM": "该证书的私钥，PEM 格式"
+  "The site's certificate for HTTPS, with its chain, as PEM. Default: one from kk's CA": "现场的 HTTPS 证书（含证书链），PEM 格式。默认由 kk 的 CA 签发"
+  # application/compose/mod
+  "a secret setting: kk generates a password unless the site gives one": "机密设置：现场不提供时由 kk 生成密码"
+  "all services of an application share one network": "应用的所有服务共用一个网络"
+  "invalid YAML: {0}": "YAML 无效：{0}"
+  "it has no services, or more than {MOST_SERVICES}": "其中没有服务，或服务超过 {MOST_SERVICES} 个"
+  "not converted; docker compose config prints a file without it": "未转换；可用 docker compose config 生成不含此项的文件"
+  "{text} is left out: settings have no conditions": "已略去 {text}：设置不支持条件表达式"
+  "{variable} has no value: write one in .env, and convert again": "{variable} 没有值：请在 .env 中填写后重新转换"
+  # application/compose/mounts
+  "the files of {source} are read-only; if the service keeps data there, use data": "{source} 中的文件是只读的；如果服务要在这里保存数据，请改用 data"
+  "the options of the volume {source} are left out: use storageClass": "已略去卷 {source} 的选项：请改用 storageClass"
+  "there is no file {source}: create it, and convert again": "文件 {source} 不存在：请创建后重新转换"
+  "{source} is left out: write it into a file, and name that in files": "已略去 {source}：请把它写入文件，并在 files 中引用"
+  "{source} is shared with {other}, and each service gets a volume of its own": "{source} 与 {other} 共用，转换后每个服务各有一个卷"
+  "{target} is left out: copy {source} beside the Compose file, and convert again": "已略去 {target}：请把 {source} 复制到 Compose 文件旁，再重新转换"
+  "{target} is left out: it is lost when a pod is replaced": "已略去 {target}：Pod 被替换时其中的内容会丢失"
+  "{target} is left out: nodes do not run Docker": "已略去 {target}：节点上没有 Docker"
+  "{target} is left out: {source} has more than {MOST_FILES} files, so put them into the image": "已略去 {target}：{source} 中的文件超过 {MOST_FILES} 个，请把它们放进镜像"
+  # application/compose/service
+  "Kubernetes does not run the health check of an image: write ready": "Kubernetes 不执行镜像自带的健康检查：请填写 ready"
+  "a store: add its backup and restore commands to backups": "这是数据存储：请在 backups 中添加备份和恢复命令"
+  "aliases are left out: use the name of the service": "已略去别名：请使用服务名"
+  "it has no image: build one, and write its name": "没有镜像：请先构建镜像，再填写镜像名"
+  "it has no port: if other services connect to it, add that to ports": "没有端口：如果其他服务要连接它，请在 ports 中添加"
+  "its intervals are replaced by those of kk": "检查间隔改用 kk 的默认值"
+  "left out, as it has a secret: write ready with a command that reads it from a variable": "含有机密，已略去：请在 ready 中改用从环境变量读取机密的命令"
+  "left out: another service has the name {name} too": "已略去：另一个服务也叫 {name}"
+  "left out: its quotes do not match": "已略去：引号不配对"
+  "left out: write memory in resources": "已略去：请在 resources 中填写 memory"
+  "not converted: if the pods need it, set it with patch": "未转换：如果 Pod 需要，请用 patch 设置"
+  "not needed": "不需要"
+  "other services reach it only as {}": "其他服务只能通过 {} 访问它"
+  "pods are always restarted: use migrate or schedule for a task that ends": "Pod 总会被重启：一次性任务请用 migrate 或 schedule"
+  "renamed to {name}: change it where other services connect to it": "已改名为 {name}：请同时修改其他服务中连接它的地方"
+  "stores start first; other pods are restarted until what they need is ready": "数据存储先启动；其他 Pod 会不断重启，直到依赖就绪"
+  "there is no file {path}: create it, and convert again": "文件 {path} 不存在：请创建后重新转换"
+  "user must be one number, which is also the group, not {text}": "user 必须是一个数字（同时用作组 ID），不能是 {text}"
+  "{name} has no value and is left out": "{name} 没有值，已略去"
+  "{name} is the same at all sites: make it a setting with secret: true": "{name} 在所有现场都相同：请改为带 secret: true 的设置"
+  "{text} is left out: write each port of a range": "已略去 {text}：请逐个写出范围内的端口"
+  # application/monitoring
+  "did you mean \"name\"?": "是否想写 \"name\"？"
+  "it is longer than {LONGEST_QUERY} bytes": "长度超过 {LONGEST_QUERY} 字节"
+  "its result is a range or a string": "结果是区间向量或字符串"
+  "write severity, summary, cause and action directly in the alert": "请把 severity、summary、cause 和 action 直接写在告警里"
+  # application/service
+  "did you mean \"copies\"?": "是否想写 \"copies\"？"
+  "did you mean \"env\"?": "是否想写 \"env\"？"
+  "for UDP, or for several ports, write ports: [8080, 1700/udp]": "UDP 或多个端口请写 ports: [8080, 1700/udp]"
+  "write args for the arguments of the image's entry point, or run to replace it": "镜像入口的参数请写在 args 中；要替换入口请用 run"
+  "write cpu and memory directly in resources: they are the requests": "请把 cpu 和 memory 直接写在 resources 下：它们就是请求值"
+  "write data for a volume, files for single files, or hostPaths for a directory of the node": "卷请用 data，单个文件请用 files，节点上的目录请用 hostPaths"
+  # application/validate/mod
+  "a dashboard needs a title, and a query in each panel": "仪表盘需要 title，每个面板都需要 query"
+  "a service or a store has the name {name:?} too": "已有服务或数据存储叫 {name:?}"
+  "an alert needs expr, summary, and a name of letters, digits and \"_\"": "告警需要 expr、summary，名称只能含字母、数字和 \"_\""
+  "an application has at most {MOST_QUERIES} alerts, and as many panels": "一个应用最多有 {MOST_QUERIES} 条告警，面板数的上限相同"
+  "for a Service of a chart, add its port to check": "如果是 chart 中的 Service，请在 check 中加上它的 port"
+  "invalid duration {text:?}": "时长 {text:?} 无效"
+  "run must begin with a command": "run 的第一项必须是命令"
+  "there is no service {name:?}": "没有名为 {name:?} 的服务"
+  "{name} has no port": "{name} 没有端口"
+  "{name} has no port {port}": "{name} 没有端口 {port}"
+  "{path} needs an image, and run or args": "{path} 需要 image，以及 run 或 args"
+  # application/validate/service
+  "a patch has metadata and spec, and cannot change a name or a namespace": "patch 只能包含 metadata 和 spec，且不能修改名称或命名空间"
+  "a path needs an address": "path 需要与 address 一起使用"
+  "a probe has either run, or port and path": "探针只能二选一：run，或者 port 和 path"
+  "a service has either port or ports": "port 和 ports 只能写一个"
+  "a volume has either path or paths": "path 和 paths 只能写一个"
+  "an address serves HTTP: use nodePort for UDP": "address 只用于 HTTP：UDP 请用 nodePort"
+  "another port of the service has this name or number": "该服务已有同名或同号的端口"
+  "invalid port": "端口无效"
+  "invalid schedule {:?}": "定时表达式 {:?} 无效"
+  "invalid volume size {:?}": "卷大小 {:?} 无效"
+  "move {key} into an item of ports": "请把 {key} 移到 ports 的某一项中"
+  "the service has no {kind} to patch, only {}": "该服务没有可修改的 {kind}，只有 {}"
+  "write 8080, 1700/udp, or {{port: 8080, nodePort: 30080}}": "请写 8080、1700/udp 或 {{port: 8080, nodePort: 30080}}"
+  "{path} needs a TCP port, and the service has none": "{path} 需要 TCP 端口，但该服务没有"
+  "{place} is mounted twice": "{place} 被挂载了两次"
+  "{source} must be beside the Application, or in a directory there": "{source} 必须位于 Application 文件所在的目录或其子目录中"
+  # application/validate/values
+  "between braces, write a setting, $labels.NAME or $value, with at most one function such as humanize": "花括号中只能写设置名、$labels.NAME 或 $value，最多再加一个函数（如 humanize）"
+  "invalid CPU quantity {text:?}": "CPU 数量 {text:?} 无效"
+  "invalid duration {time:?}": "时长 {time:?} 无效"
+  "invalid host name {address:?}": "主机名 {address:?} 无效"
+  "invalid memory quantity {text:?}": "内存数量 {text:?} 无效"
+  "invalid node port {number:?}: the range is 30000 to 32767": "节点端口 {number:?} 无效：范围是 30000 到 32767"
+  "invalid number of pods {copies:?}": "Pod 数量 {copies:?} 无效"
+  "invalid query: {reason}": "查询无效：{reason}"
+  "invalid schedule {schedule:?}": "定时表达式 {schedule:?} 无效"
+  "invalid server address {address:?}": "服务器地址 {address:?} 无效"
+  "invalid template": "模板无效"
+  "invalid volume size {size:?}": "卷大小 {size:?} 无效"
+  "the node port {number} is used twice": "节点端口 {number} 被使用了两次"
+  "the request is higher than the limit": "请求值高于上限"
+  "write a host name, or IP addresses with commas between them; only an IP address can have another port": "请写主机名，或用逗号分隔的 IP 地址；只有 IP 地址可以另带端口"
+  "write a lower-case host name without a scheme or a port; for an IP address, use nodePort": "请写小写的主机名，不带协议和端口；要用 IP 地址访问请用 nodePort"
+  "write one such as 500m or 2": "例如 500m 或 2"
+  "write {example}; in Kubernetes, m means a thousandth and a plain number means bytes": "请写 {example}；在 Kubernetes 中 m 表示千分之一，不带单位的数字表示字节"
+  "{address}{prefix} leads to two ports": "{address}{prefix} 指向了两个端口"
+  # bundle/parts/find
+  "join the pieces with cat {0}.* > {0}, and name the result with -a": "请用 cat {0}.* > {0} 合并这些分片，再用 -a 指定合并后的文件"
+  "name the parts themselves with -a, or join them with kk artifact join": "请用 -a 直接指定各分卷，或用 kk artifact join 合并"
+  "{} consists of parts of kk that were concatenated, with their headers in between": "{} 是把 kk 的分卷直接拼接而成的，中间夹着分卷头"
+  "{} is the first piece of a file that another program has cut": "{} 是被其他程序切分的文件的第一个分片"
+  # chart/images
+  "has the placeholder auto, which an injector replaces with an image of its own": "使用了占位符 auto，注入器会把它替换成自己的镜像"
+  "names the image {text:?} without a registry or a tag, so kk cannot tell which it is": "引用的镜像 {text:?} 没有仓库地址或标签，kk 无法确定是哪一个"
+  "needs {image}-OS for the operating system of each node, such as ubuntu24.04: list these images yourself": "需要与各节点操作系统对应的 {image}-OS（如 ubuntu24.04）：请自行列出这些镜像"
+  "repository and image": "repository 和 image"
+  "the image of {place} needs {}, which has no default": "{place} 的镜像用到 {}，但它没有默认值"
+  "{place} has the invalid image {:?}": "{place} 的镜像 {:?} 无效"
+  "{} has the invalid image {:?}": "{} 的镜像 {:?} 无效"
+  # cli/app/operate
+  "write each value as SETTING=VALUE": "请按 SETTING=VALUE 的格式填写每个值"
+  # disk/create
+  "another kk is writing it": "另一个 kk 正在写入它"
+  # install/application/needs
+  "{service} needs {needed} ready nodes with the labels {labels}, and the cluster has {found}": "{service} 需要 {needed} 个带标签 {labels} 的就绪节点，集群中只有 {found} 个"
+  "{service} needs {needed} ready nodes, one for each pod, and the cluster has {found}": "{service} 需要 {needed} 个就绪节点（每个 Pod 一个），集群中只有 {found} 个"
+  # jobs/addon/chart_images
+  "The values of {name} are not validated: its schema refers to {address}, which a site cannot reach.": "未校验 {name} 的 values：它的 schema 引用了现场无法访问的 {address}。"
+  # jobs/app/certificate
+  "it has no certificate: run kk app set {name}": "没有证书：请执行 kk app set {name}"
+  "its certificate is valid until {end}: renew it with kk app set {name}": "证书有效期至 {end}：请用 kk app set {name} 续期"
+  "the certificate {} cannot be used; nothing was changed": "证书 {} 不可用；没有做任何改动"
+  # jobs/app/deploy
+  "{name} {version}, approved by {key}": "{name} {version}，由 {key} 批准"
+  # jobs/app/deployment
+  "{name} {} cannot be deployed": "无法部署 {name} {}"
+  # jobs/app/logs
+  "at most {MOST_FOLLOWED} pods can be followed, and there are {}": "最多能同时跟踪 {MOST_FOLLOWED} 个 Pod，现在有 {} 个"
+  "kk app status {name} shows the pods": "用 kk app status {name} 查看 Pod"
+  "name a service: kk app logs {name} SERVICE": "请指定服务：kk app logs {name} SERVICE"
+  "no pod of {} has such a log": "{} 的 Pod 都没有这样的日志"
+  # jobs/app/mod
+  "{application} has no running services": "{application} 没有运行中的服务"
+  "{application} has no service {name:?}, only {}": "{application} 没有名为 {name:?} 的服务，只有 {}"
+  # jobs/app/set
+  "run kk app deploy once with its bundle: that keeps them in the .kk directory": "请用它的制品包执行一次 kk app deploy，这些文件就会保存到 .kk 目录"
+  "this machine does not have the files and charts of {name} {}": "本机没有 {name} {} 的文件和 chart"
+  # jobs/app/settings
+  "the application has no setting {name:?}, only {}": "应用没有名为 {name:?} 的设置，只有 {}"
+  "write {name}=@FILE: its value is read from a file": "请写 {name}=@FILE：它的值要从文件读取"
+  "{file} cannot be read": "无法读取 {file}"
+  "{} needs both tlsCertificate and tlsKey": "{} 需要同时提供 tlsCertificate 和 tlsKey"
+  # jobs/app/status
+  "the alert {} needs attention": "告警 {} 需要处理"
+  "{} is not healthy": "{} 状态异常"
+  # jobs/artifact/export/application_check
+  "--skip-chart-check exports without this check, such as for a chart that renders only against a cluster": "加 --skip-chart-check 可跳过此检查，例如 chart 只能连着集群渲染时"
+  "The bundle lacks an image that a chart may need: {image}": "制品包缺少 chart 可能用到的镜像：{image}"
+  "kk manifest find-images -m {path} --write adds them to spec.images": "用 kk manifest find-images -m {path} --write 把它们加入 spec.images"
+  "the charts of {path} need images that it does not list": "{path} 中的 chart 需要一些未列出的镜像"
+  "the files of spec.{part} need {size} in one Kubernetes object, which holds 1 MiB: put the large ones into an image": "spec.{part} 的文件在一个 Kubernetes 对象中要占 {size}，而上限是 1 MiB：请把大文件放进镜像"
+  "{path} has {}, and a file has at most 1 MiB: put it into the image": "{path} 有 {}，而单个文件最大 1 MiB：请把它放进镜像"
+  "{path} is not UTF-8 text": "{path} 不是 UTF-8 文本"
+  # jobs/artifact/export/find_images/application
+  "A site cannot install {because}: {reason}": "现场无法安装 {because}：{reason}"
+  "No chart has a Service {name} with the port {port}, which spec.check names.": "没有哪个 chart 包含 spec.check 指定的 Service {name}（端口 {port}）。"
+  "The settings of {because} have more than {MOST} combinations: each answer is checked alone.": "{because} 的设置组合超过 {MOST} 种：改为逐个检查每个取值。"
+  "an image depends on the answer to {}, which has no choices": "有镜像取决于 {} 的值，但该设置没有 choices"
+  "{reason}; if it needs a real value, give {} an example": "{reason}；如果需要真实的值，请给 {} 加上 example"
+  # jobs/artifact/export/manifest_source
+  "kk create application --from {path} converts it into an Application": "用 kk create application --from {path} 把它转换成 Application"
+  "{path} is a Compose file, not a manifest": "{path} 是 Compose 文件，不是清单"
+  # jobs/artifact/export/resolve/images
+  "{reference} has a foreign layer, which is at {url} and not in the registry: docker pull and docker save it, and name the archive in localPath": "{reference} 含有外部层，它位于 {url}，不在镜像仓库中：请先 docker pull 再 docker save，并在 localPath 中指定该归档"
+  # jobs/create/application
+  "the Compose file {} cannot be read": "无法读取 Compose 文件 {}"
+  "their paths are relative: move the Application to {}": "这些路径是相对路径：请把 Application 文件移到 {}"
+  # kube/dry_run
+  "A chart has an Ingress, and the cluster has no ingress controller.": "chart 中有 Ingress，但集群没有 Ingress 控制器。"
+  # kube/monitoring
+  "Prometheus refuses the query of the alert {}": "Prometheus 不接受告警 {} 的查询"
+  "The alerts and dashboards of {} are not up to date: {failure}.": "{} 的告警和仪表盘未能更新：{failure}。"
+  "the cluster has no monitoring by kk, or one from an older platform bundle": "集群没有 kk 安装的监控，或监控来自较旧的平台制品包"
+  # kube/observe
+  "the log of {} cannot be read": "无法读取 {} 的日志"
+  "{reason}, exit code {}": "{reason}，退出码 {}"
+  # kube/site_secrets
+  "kk cannot give the registry's credentials to the ServiceAccount {name}: its pods need {{{{ pullSecret }}}} in the chart's values.": "kk 无法把镜像仓库的凭据交给 ServiceAccount {name}：请在 chart 的 values 中为它的 Pod 配置 {{{{ pullSecret }}}}。"
+  # kube/workloads
+  "{} has the update strategy OnDelete: delete its pods yourself": "{} 的更新策略是 OnDelete：请自行删除它的 Pod"
+  # plan/application
+  "Restart the pods of {}": "重启 {} 的 Pod"
+  "Store the certificate and the registry's credentials": "保存证书和镜像仓库的凭据"
+  # yaml/conform
+  "use single quotes for text with a backslash in it": "含反斜杠的文本请用单引号"
+  "{path} has a tab, a line break or another control character: in double quotes, a backslash begins an escape": "{path} 含有制表符、换行或其他控制字符：在双引号中，反斜杠表示转义"
   # hosts, pins and the probe
   "Check the registry with kk registry status, and that nodes may connect to it.": "请用 kk registry status 检查镜像仓库，并确认节点可以连接它。"
   "{name} on {node} cannot pull its image": "{node} 上的 {name} 无法拉取镜像"
@@ -83,10 +277,8 @@ messages:
   "{}: the application has no setting {name}. Did you mean {near}?": "{}: 应用没有名为 {name} 的设置。是不是想写 {near}？"
   "{}: the application has no setting {name} any more.": "{}: 应用已没有名为 {name} 的设置。"
   "{path} is taken as it is: answers cannot be used there": "{path} 按原样使用：不能引用答案"
-  "{:?} is no schedule": "{} 不是运行时间"
   "write one such as \"0 3 * * *\": minute, hour, day, month, weekday": "写法如 \"0 3 * * *\"：分、时、日、月、星期"
   "write backup with store, run and restore": 请写 backup，包括 store、run 和 restore
-  "{source} must lie beside the Application, or in a folder there": "{source} 必须在应用文件旁边，或在那里的子目录里"
   "must be a whole number": 必须是整数
   "must be at least {min}": 不能小于 {min}
   "must be at most {high}": 不能大于 {high}
@@ -107,11 +299,9 @@ messages:
   "compatible, command, restore or never: what it takes to go back is decided now, and not at night": "请写 compatible、command、restore 或 never：怎样回滚要现在决定，而不是出了故障再想"
   "leave the default out: kk generates a password for each site": 请去掉默认值：kk 会为每个现场生成密码
   "letters, digits and \"_\", a letter first": 只能用字母、数字和 "_"，以字母开头
-  "ports of nodes are from 30000 to 32767": 节点端口的范围是 30000 到 32767
   "the application has neither services nor charts": 应用既没有 services 也没有 charts
   "the bundle must have the image: write one service for each, and use `when`": 制品包必须包含镜像：请为每种情况各写一个服务，并使用 `when`
   "the default of {} {reason}": "{} 的默认值{reason}"
-  "there is no service {:?}": 没有名为 {} 的服务
   "use it in env, run or files": 请用在 env、run 或 files 里
   "write 90s, 10m or 2h, a week at most": 写法如 90s、10m 或 2h，最长一周
   "write one such as 10Gi": 写法如 10Gi
@@ -119,8 +309,6 @@ messages:
   "write them as \">=1.33\"": 写法如 ">=1.33"
   "{:?} cannot be a name here": "{} 不能用作这里的名称"
   "{version:?} cannot be a version of {program}": "{version} 不是 {program} 的版本"
-  "{:?} is no number of pods": "{} 不是 Pod 的数量"
-  "{:?} is no size of a volume": "{} 不是卷的大小"
   "{:?} is not a version": "{} 不是版本号"
   "{name:?} cannot be a name here": "{name} 不能用作这里的名称"
   "{name:?} cannot be the name of an environment variable": "{name} 不能用作环境变量的名称"
@@ -129,11 +317,8 @@ messages:
   "{path} has no command": "{path} 没有命令"
   "{path} has no image": "{path} 没有镜像"
   "{path} has no port to which it could lead": "{path} 没有可以指向的端口"
-  "{path} needs both image and run": "{path} 需要同时写 image 和 run"
-  "{text:?} is no time": "{text} 不是时长"
   "{wanted:?} names no versions": "{wanted} 不是版本范围"
   "{{{{ {name} }}}} names no setting": "没有名为 {name} 的设置"
-  "{} has no port": "{} 没有端口"
   "{} is a secret, and its default would be the same at all sites": "{} 是保密的，写了默认值就会在所有现场都一样"
   "These still need an answer in {path}: {}.": "{path} 中还有问题没有回答：{}。"
   "another addon has the name {:?} in the same namespace": 同一个 namespace 里已有名为 {} 的 addon
@@ -169,7 +354,6 @@ messages:
   "{service} has the address {address}, and the cluster has no ingress controller": "{service} 设置了地址 {address}，但集群没有 Ingress 控制器"
   "{service} keeps data in the StorageClass {class}, which the cluster does not have": "{service} 要把数据保存在 StorageClass {class} 里，但集群没有它"
   "{service} keeps data, and the cluster has no default StorageClass": "{service} 需要保存数据，但集群没有默认 StorageClass"
-  "{service}: {port:?} is no port from 30000 to 32767": "{service}: {port} 不是 30000 到 32767 之间的端口"
   "name one of them: {}": 请指明其中一个：{}
   "several namespaces have a release {name}": 有多个 namespace 包含名为 {name} 的 release
   "its signature {} cannot be read": 无法读取它的签名 {}
@@ -3258,6 +3442,14 @@ parts:
 
 # Headings and cells of tables.
 words:
+  pending: 待触发
+  FIRING: 告警中
+  query fails: 查询失败
+  not loaded: 未加载
+  pod: Pod
+  restarts: 重启次数
+  node: 节点
+  alert: 告警
   "network": Pod 网络
   "deploy": 部署
   "rollback": 回滚

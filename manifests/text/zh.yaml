@@ -43,6 +43,7 @@ arguments:
   load_balancer: 携带哪种 API server 负载均衡的镜像：haproxy、keepalived、kube-vip 或 none
   mirrors: 改从镜像站下载：HOST=URL 只替换一个域名，'*=URL' 替换全部；可以重复
   name: 清单的名称
+  skip_chart_check: 不渲染 Application 的 chart，也就不检查镜像是否列全
   network: 携带哪些网络插件的镜像，用逗号分隔：calico、flannel 或 none
   no_peers: 所有文件都从本机上传，主机之间不互相传输
   output: 输出文本，或每行一个 JSON 对象
@@ -194,6 +195,51 @@ commands:
       filename: 集群配置文件
       kubeconfig: 不是由 kk 安装的集群的 kubeconfig，例如 OpenShift 或 RKE2
       name: 应用的名称
+  app status:
+    help: |-
+      显示应用的 Pod、地址和告警
+
+      对每个未就绪的 Pod 给出原因。不做任何改动。有需要处理的问题时，退出码为 12。
+    arguments:
+      filename: 集群配置文件
+      kubeconfig: 不是由 kk 安装的集群的 kubeconfig，例如 OpenShift 或 RKE2
+      name: 应用的名称
+  app logs:
+    help: |-
+      打印应用的 Pod 日志
+
+      每行以 Pod 和容器的名称开头。机密设置的值会被隐藏。
+    arguments:
+      filename: 集群配置文件
+      kubeconfig: 不是由 kk 安装的集群的 kubeconfig，例如 OpenShift 或 RKE2
+      name: 应用的名称
+      services: 服务或数据存储；不指定则为全部
+      tail: 每份日志末尾的行数
+      since: 只显示这段时间内的日志，例如 10m 或 2h
+      previous: 打印容器上次重启之前的日志
+      follow: 持续打印新的日志，按 Ctrl-C 结束
+  app restart:
+    help: |-
+      重启应用的 Pod
+
+      逐个替换 Pod，并等待它们就绪。
+    arguments:
+      filename: 集群配置文件
+      kubeconfig: 不是由 kk 安装的集群的 kubeconfig，例如 OpenShift 或 RKE2
+      name: 应用的名称
+      services: 服务或数据存储；不指定则重启所有服务，不重启数据存储
+  app set:
+    help: |-
+      修改应用的设置，不需要制品包
+
+      用新的值重新部署当前版本，成功后写入 NAME.settings.yaml。不给值时按该文件的现有内容部署，并续期即将过期的证书。Pod 未能就绪时，kk 会回滚。
+    arguments:
+      filename: 集群配置文件
+      kubeconfig: 不是由 kk 安装的集群的 kubeconfig，例如 OpenShift 或 RKE2
+      name: 应用的名称
+      values: 新的值；机密或文件请写 SETTING=@FILE
+      settings: 保存答案的文件，代替集群配置文件或 kubeconfig 旁边的 NAME.settings.yaml
+      secret_applied: 数据存储中已经是该机密设置的新值；可以重复指定
   app backup:
     help: |-
       备份应用的数据存储和卷
@@ -546,6 +592,15 @@ commands:
       container_manager: 不加 -f 时：容器运行时，containerd 或 docker
       with_local_storage: 不加 -f 时：安装插件 local-path，作为默认存储类
       skip_install_addons: 不加 -f 时：不安装监控和日志；默认制品包里有就会安装
+  create application:
+    help: |-
+      生成 Application 文件：带注释的示例，或由 Compose 文件转换而来
+
+      Compose 文件中的变量会变成设置，卷会变成 data。未能转换的键都会列出，并写在新文件的开头。
+    arguments:
+      from: 要转换的 Compose 文件；默认值取自它旁边的 .env
+      name: 应用的名称；默认为 Compose 项目的名称
+      filename: 要写入的文件；- 表示标准输出
   create config:
     help: 生成一份带注释的集群配置文件
     arguments:

@@ -9,9 +9,34 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use super::fill::{KnownSettings, NAME};
-use super::kind::{Setting, SettingType};
+use super::kind::{ApplicationSpec, Setting, SettingType};
 use crate::language::Language;
 use crate::yaml::{self, Diagnostics, ParsedFile, Problem, YamlPath};
+
+/// The answers that name the site's certificate and its key, for an application with HTTPS.
+pub const CERTIFICATE: [&str; 2] = ["tlsCertificate", "tlsKey"];
+
+impl ApplicationSpec {
+    /// The settings, and those for the site's certificate. These are optional, as a password is.
+    pub fn site_settings(&self) -> Vec<Setting> {
+        let questions = [
+            (
+                "The site's certificate for HTTPS, with its chain, as PEM. Default: one from kk's CA",
+                "现场的 HTTPS 证书及证书链（PEM）。默认由 kk 的 CA 签发",
+            ),
+            ("The private key of that certificate, as PEM", "该证书的私钥（PEM）"),
+        ];
+        let certificate = CERTIFICATE.into_iter().zip(questions).filter(|_| !self.https.is_empty());
+        let certificate = certificate.map(|(name, (ask, chinese))| Setting {
+            name: name.into(),
+            ask: ask.into(),
+            ask_zh: chinese.into(),
+            secret: true,
+            ..Setting::default()
+        });
+        self.settings.iter().cloned().chain(certificate).collect()
+    }
+}
 
 /// An answer as a site writes it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -101,7 +126,7 @@ pub fn unfit(setting: &Setting, text: &str) -> Option<String> {
 }
 
 /// The type of a setting: named, or that of its default.
-fn kind(setting: &Setting) -> SettingType {
+pub(super) fn kind(setting: &Setting) -> SettingType {
     setting.kind.unwrap_or(match &setting.default {
         Value::Bool(_) => SettingType::Boolean,
         Value::Number(_) => SettingType::Number,
@@ -196,6 +221,26 @@ pub fn lines(settings: &[&Setting], given: &BTreeMap<String, String>) -> String 
     text
 }
 
+/// A file of answers with this one in place of the old one. Comments and other answers stay.
+pub fn replace(text: &str, setting: &Setting, answer: &str) -> String {
+    let name = &setting.name;
+    let new = match setting.secret || setting.file {
+        true => format!("{name}: {{file: {}}}\n", scalar(answer)),
+        false => format!("{name}: {}\n", scalar(answer)),
+    };
+    let is_key =
+        |line: &str| line.split_once(':').is_some_and(|(key, _)| key.trim_end().trim_matches(['"', '\'']) == name);
+    let lines: Vec<&str> = text.lines().collect();
+    let found = lines.iter().position(|line| is_key(line));
+    let start = found
+        .or_else(|| lines.iter().position(|line| line.strip_prefix('#').is_some_and(is_key)))
+        .unwrap_or(lines.len());
+    // A value may continue on indented lines.
+    let after = lines.iter().skip(start + 1).skip_while(|line| found.is_some() && line.starts_with([' ', '\t']));
+    let line = |line: &&str| format!("{line}\n");
+    lines[..start].iter().map(line).chain([new]).chain(after.map(line)).collect()
+}
+
 /// A text as YAML has it, in quotation marks where it would be taken for something else. JSON's form is YAML's, too.
 fn scalar(text: &str) -> String {
     let plain = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-/@".contains(&byte));
@@ -259,6 +304,14 @@ mod tests {
         assert_eq!(answers.secret["licence"].as_ref().unwrap().expose_secret(), "a\nb\n");
         let names = |given| unanswered(&settings(), &given).iter().map(|one| one.name.clone()).collect::<Vec<_>>();
         assert_eq!(names(GivenAnswers::new()), ["domain", "licence"]);
+    }
+
+    #[test]
+    fn a_new_answer_replaces_only_its_own_lines() {
+        let (settings, text) = (settings(), "# Address\ndomain: >\n  old\n#workers:\nsize: large");
+        assert_eq!(replace(text, &settings[0], "a: b"), "# Address\ndomain: \"a: b\"\n#workers:\nsize: large\n");
+        assert_eq!(replace(text, &settings[2], "3"), "# Address\ndomain: >\n  old\nworkers: 3\nsize: large\n");
+        assert_eq!(replace("", &settings[4], "/key"), "password: {file: /key}\n");
     }
 
     #[test]

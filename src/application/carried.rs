@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use super::objects::patch;
 use super::{AppChart, ApplicationFile, ApplicationSpec, Service};
 use crate::manifest::{
     Components, FileSource, ManifestChart, ManifestComponent, ManifestFile, ManifestImage, ManifestSpec,
@@ -10,6 +11,9 @@ use crate::manifest::{
 
 /// The folder of Applications and their files in a bundle, below `files/`.
 pub const PLACE: &str = "applications";
+
+/// The largest file of a vendor, in bytes: it goes into a Kubernetes object.
+pub const LARGEST_FILE: u64 = 1 << 20;
 
 /// Where something of an application lies among the files of a bundle.
 pub fn place(application: &str, file: &str) -> String {
@@ -50,17 +54,32 @@ pub fn carried(file: &ApplicationFile) -> ManifestFile {
     }
 }
 
+/// The images of the containers that a service's patches add.
+fn patched_images(service: &Service) -> Vec<String> {
+    let mut patches = service.patch.clone();
+    patches.values_mut().flat_map(patch::images).map(|image| image.clone()).collect()
+}
+
 impl ApplicationSpec {
     /// All services and stores, also those that a site may leave out.
     pub fn parts(&self) -> impl Iterator<Item = (&String, &Service)> {
         self.stores.iter().chain(&self.services)
     }
 
+    /// The image of each service, store and migration.
+    pub fn own_images(&self) -> Vec<String> {
+        self.parts()
+            .map(|(_, one)| &one.image)
+            .chain(self.migrate.iter().map(|migrate| &migrate.image))
+            .cloned()
+            .collect()
+    }
+
     /// Every image, each once.
     fn all_images(&self) -> Vec<ManifestImage> {
-        let own = self.parts().map(|(_, one)| &one.image).chain(self.migrate.iter().map(|migrate| &migrate.image));
-        let own = own.chain(Some(&self.backup_image).filter(|image| !image.is_empty()));
-        let own = own.map(|image| ManifestImage::Reference(image.clone()));
+        let own =
+            self.own_images().into_iter().chain(Some(self.backup_image.clone()).filter(|image| !image.is_empty()));
+        let own = own.chain(self.parts().flat_map(|(_, one)| patched_images(one))).map(ManifestImage::Reference);
         let mut images: Vec<ManifestImage> = Vec::new();
         for image in self.images.iter().cloned().chain(own) {
             if images.iter().all(|known| known.reference() != image.reference()) {
@@ -70,7 +89,7 @@ impl ApplicationSpec {
         images
     }
 
-    /// Paths of the text files beside the Application that it names.
+    /// Paths of the files beside the Application that it names.
     pub fn texts(&self) -> BTreeSet<&str> {
         let files = self.parts().flat_map(|(_, one)| one.files.values());
         let values = self.charts.iter().map(|chart| &chart.values);
@@ -91,7 +110,8 @@ impl ApplicationSpec {
     /// # Errors
     /// The image that has none.
     pub fn with_images(mut self, named: impl Fn(&str) -> Option<String>) -> Result<Self, String> {
-        let services = self.stores.values_mut().chain(self.services.values_mut()).map(|one| &mut one.image);
+        let services = self.stores.values_mut().chain(self.services.values_mut());
+        let services = services.flat_map(|one| one.patch.values_mut().flat_map(patch::images).chain([&mut one.image]));
         let services = services.chain(Some(&mut self.backup_image).filter(|image| !image.is_empty()));
         for image in services.chain(self.migrate.as_mut().map(|migrate| &mut migrate.image)) {
             *image = named(image).ok_or_else(|| image.clone())?;

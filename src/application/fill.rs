@@ -7,6 +7,8 @@ pub const SECRETS: &str = "secrets";
 /// The name that stands for the site's registry before the names of images, in values of charts: `hub.example/shop/`, or nothing where nodes
 /// have mirrors.
 pub const REGISTRY: &str = "registry";
+/// The name that stands for the Secret that pods pull images with, in values of charts.
+pub const PULL_SECRET: &str = "pullSecret";
 /// The name that stands for the application's own name at the site.
 pub const NAME: &str = "application";
 
@@ -82,6 +84,13 @@ pub fn variable(secret: &str) -> String {
 }
 
 impl KnownSettings {
+    /// Adds the names that the values of charts can use.
+    pub fn add_for_charts(&mut self, secrets: &str, registry: &str, pull_secret: &str) {
+        self.plain.extend([(SECRETS.to_owned(), secrets.to_owned()), (REGISTRY.to_owned(), registry.to_owned())]);
+        // Earlier releases allowed a setting of this name.
+        self.plain.entry(PULL_SECRET.to_owned()).or_insert_with(|| pull_secret.to_owned());
+    }
+
     fn is_secret(&self, name: &str) -> bool {
         self.secret.iter().any(|secret| secret == name)
     }
@@ -127,6 +136,11 @@ impl KnownSettings {
             }
         });
         filled.collect()
+    }
+
+    /// A text without surrounding spaces, for a number, a name or a quantity.
+    pub fn word(&self, text: &str) -> String {
+        self.plainly(text).trim().to_owned()
     }
 
     /// Whether a text that says when something is installed says yes. An empty one does.

@@ -6,6 +6,8 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use super::monitoring::{Alert, Dashboard};
+use super::service::{External, Resources, Service};
 use crate::cluster::Metadata;
 use crate::manifest::{ManifestImage, Signatures, SourceRegistries};
 
@@ -77,6 +79,18 @@ pub struct ApplicationSpec {
     pub charts: Vec<AppChart>,
     /// The services. They are installed, upgraded and rolled back together.
     pub services: BTreeMap<String, Service>,
+    /// Servers outside the cluster, such as a database of the site. Pods reach each by its name here.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub external: BTreeMap<String, External>,
+    /// `true`: all addresses are served over HTTPS, with the site's certificate or one from kk's CA.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub https: String,
+    /// Alert rules for the cluster's monitoring. They are installed, rolled back and removed with the application.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub alerts: Vec<Alert>,
+    /// Dashboards for the cluster's monitoring.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub dashboards: Vec<Dashboard>,
     /// A page that must answer when all is done.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub check: Option<PageCheck>,
@@ -122,6 +136,9 @@ pub struct Setting {
     /// Answer of sites that give none. A setting without a default must be answered.
     #[serde(skip_serializing_if = "Value::is_null")]
     pub default: Value,
+    /// For a setting without a default: a value that the export checks the application and its charts with.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub example: String,
     /// The only answers that are accepted.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub choices: Vec<String>,
@@ -153,7 +170,7 @@ pub struct SecretChange {
 }
 
 #[allow(clippy::trivially_copy_pass_by_ref)]
-fn is_false(value: &bool) -> bool {
+pub(super) fn is_false(value: &bool) -> bool {
     !value
 }
 
@@ -167,98 +184,6 @@ pub enum SettingType {
     Boolean,
 }
 
-/// Pods of one image. Texts may have `{{ name }}` for the answer to a setting.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase", deny_unknown_fields, default)]
-pub struct Service {
-    /// Reference of the image, with a tag or a digest.
-    pub image: String,
-    /// Number of pods. Default: 1, which is also the most for a store.
-    #[serde(skip_serializing_if = "String::is_empty")]
-    pub copies: String,
-    /// Command with its arguments, instead of that of the image.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub run: Vec<String>,
-    /// Port that the pods listen on. Others reach them by the name of the service and this port.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub port: Option<u16>,
-    /// Host name under which an ingress controller of the cluster serves the port.
-    #[serde(skip_serializing_if = "String::is_empty")]
-    pub address: String,
-    /// Port on every node, from 30000 to 32767, for clients outside the cluster.
-    #[serde(skip_serializing_if = "String::is_empty")]
-    pub node_port: String,
-    /// Environment variables.
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub env: BTreeMap<String, String>,
-    /// Files in the pods: path → a text file beside the Application, or `{{ name }}` for the answer to a setting.
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub files: BTreeMap<String, String>,
-    /// A volume for each pod, which stays when the application is removed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub data: Option<Data>,
-    /// Processor time and memory that each pod gets.
-    #[serde(skip_serializing_if = "Resources::is_default")]
-    pub resources: Resources,
-    /// Path of a page that answers with a status below 400 once a pod is ready. Without it, the port must accept connections.
-    #[serde(skip_serializing_if = "String::is_empty")]
-    pub ready: String,
-    /// Path of a page that fails when a pod must be started again.
-    #[serde(skip_serializing_if = "String::is_empty")]
-    pub alive: String,
-    /// `hosts`: pods of this service run on different hosts where there are enough.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub spread: Option<Spread>,
-    /// Runs at these times instead of all the time, such as `0 3 * * *`.
-    #[serde(skip_serializing_if = "String::is_empty")]
-    pub schedule: String,
-    /// Installed only if this is true, such as `{{ withSearch }}`.
-    #[serde(skip_serializing_if = "String::is_empty")]
-    pub when: String,
-    /// Numeric user and group that the pods run as.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub user: Option<u32>,
-}
-
-/// Where pods of one service run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
-#[schemars(inline)]
-pub enum Spread {
-    Hosts,
-}
-
-/// A volume for each pod.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase", deny_unknown_fields, default)]
-pub struct Data {
-    /// Where it is in the pod.
-    pub path: String,
-    /// Size, such as `10Gi`. A later version can have a larger one if the StorageClass of the site lets volumes grow.
-    pub size: String,
-    /// StorageClass. Without it, the default one of the cluster.
-    #[serde(skip_serializing_if = "String::is_empty")]
-    pub storage_class: String,
-}
-
-/// Processor time and memory of a pod.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase", deny_unknown_fields, default)]
-pub struct Resources {
-    /// Reserved processor time, such as `500m` or `2`.
-    #[serde(skip_serializing_if = "String::is_empty")]
-    pub cpu: String,
-    /// Reserved memory, which is also the limit, such as `512Mi`.
-    #[serde(skip_serializing_if = "String::is_empty")]
-    pub memory: String,
-}
-
-impl Resources {
-    fn is_default(&self) -> bool {
-        *self == Self::default()
-    }
-}
-
 /// Brings the data of a store to the new version: a Job, after a backup and before the new services.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
@@ -267,6 +192,9 @@ pub struct Migrate {
     pub image: String,
     /// Command with its arguments.
     pub run: Vec<String>,
+    /// Arguments for the entry point of the image, or for `run`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub args: Vec<String>,
     /// Environment variables.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub env: BTreeMap<String, String>,
@@ -362,8 +290,11 @@ pub struct ChartStore {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct PageCheck {
-    /// Name of the service.
+    /// Name of the service, or of a Service of a chart.
     pub service: String,
+    /// Its port. Default: the first TCP port of the service. A Service of a chart needs it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub port: Option<u16>,
     /// Path of the page.
     pub path: String,
     /// How long it may take, such as `5m`. Default: `2m`.

@@ -2,18 +2,25 @@
 //! version and back, and the questions that a site answers. Pure.
 
 pub mod answers;
+pub mod binary;
 mod carried;
+pub mod compose;
 pub mod duration;
 mod file;
 pub mod fill;
 mod kind;
+pub mod monitoring;
 pub mod objects;
 mod record;
 #[cfg(test)]
 pub(crate) mod sample;
+mod service;
 mod validate;
+pub mod variants;
 
-pub use carried::{PLACE, carried, place};
+pub use carried::{LARGEST_FILE, PLACE, carried, place};
 pub use file::{read, read_for_export};
 pub use kind::*;
 pub use record::VersionRecord;
+pub use service::*;
+pub use validate::invalid_values;

@@ -68,9 +68,24 @@ pub struct SampleApplication {
 }
 
 pub fn sample() -> SampleApplication {
-    let spec = read(&yaml::parse("shop.yaml", TEXT.as_bytes()).unwrap()).unwrap().spec;
-    let mut given = GivenAnswers::new();
-    given.insert("domain".into(), answers::GivenAnswer::Text("shop.example".into()));
+    of_file(TEXT, &[("domain", "shop.example")])
+}
+
+/// The file of an Application with these fields in its spec.
+pub fn text(spec: &str) -> String {
+    format!(
+        "{{apiVersion: kubekey.kubesphere.io/v1alpha2, kind: Application, metadata: {{name: shop}}, spec: {{version: 1.0.0, {spec}}}}}"
+    )
+}
+
+pub fn of(spec: &str, answers: &[(&str, &str)]) -> SampleApplication {
+    of_file(&text(spec), answers)
+}
+
+pub fn of_file(text: &str, answers: &[(&str, &str)]) -> SampleApplication {
+    let spec = read(&yaml::parse("shop.yaml", text.as_bytes()).unwrap()).unwrap().spec;
+    let given = answers.iter().map(|(name, text)| ((*name).to_owned(), answers::GivenAnswer::Text((*text).to_owned())));
+    let given: GivenAnswers = given.collect();
     let answers = answers::complete(&spec.settings, &given, |_| Ok::<_, ()>(SECRET.to_owned())).unwrap();
     let files = [("orders.conf", "site={{domain}}\n"), ("db.conf", "password={{dbPassword}}\n")];
     SampleApplication {

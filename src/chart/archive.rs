@@ -14,11 +14,11 @@ use crate::cluster::names::chart_version;
 /// The largest archive that is read, in bytes; Helm's own limit for what it downloads is 20 MiB.
 pub const LARGEST: u64 = 64 << 20;
 /// What an archive may unpack to, in bytes; Helm's own default is 100 MiB (`MaxDecompressedChartSize`).
-const MOST_UNPACKED: u64 = 128 << 20;
+pub(super) const MOST_UNPACKED: u64 = 128 << 20;
 /// Files and folders of one archive at most.
 const MOST_ENTRIES: usize = 20_000;
 /// `Chart.yaml` and `values.yaml` are at most this long, in bytes; Helm reads no file above 5 MiB.
-const LONGEST_FILE: u64 = 5 << 20;
+pub(super) const LONGEST_FILE: u64 = 5 << 20;
 
 /// Why an archive is not a chart.
 #[derive(Debug, thiserror::Error)]

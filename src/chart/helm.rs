@@ -25,6 +25,8 @@ const PATIENCE: Duration = Duration::from_secs(120);
 const LONGEST_OUTPUT: u64 = 64 << 20;
 /// Of what Helm says when it fails, so many bytes are kept.
 const LONGEST_COMPLAINT: u64 = 64 << 10;
+/// So many lines of it are quoted.
+const COMPLAINT_LINES: usize = 5;
 /// The largest `helm` that is unpacked, in bytes.
 const LARGEST_PROGRAM: u64 = 512 << 20;
 
@@ -70,6 +72,7 @@ pub struct RenderOptions<'a> {
     pub values: Vec<PathBuf>,
     /// `key=value`, over all files.
     pub set: Vec<String>,
+    pub skip_schema: bool,
 }
 
 impl Helm {
@@ -117,6 +120,7 @@ impl Helm {
         for file in &release.values {
             command.arg("--values").arg(file);
         }
+        command.args(release.skip_schema.then_some(super::schema::SKIP));
         for pair in &release.set {
             command.args(["--set", pair]);
         }
@@ -187,9 +191,10 @@ async fn run(mut child: Child) -> Result<String, HelmError> {
     let status = child.wait().await.map_err(HelmError::Run)?;
     if !status.success() {
         let complaint = String::from_utf8_lossy(&complaint);
-        let line = complaint.lines().find(|line| line.starts_with("Error:")).unwrap_or(&complaint);
-        let line = line.strip_prefix("Error:").unwrap_or(line);
-        let complaint = if line.trim().is_empty() { status.to_string() } else { redact::clean(&first_line(line)) };
+        // The lines after the first say which value does not fit a schema.
+        let lines = complaint.split_once("Error:").map_or(&*complaint, |(_, error)| error).lines().map(first_line);
+        let lines: Vec<String> = lines.take_while(|line| !line.is_empty()).take(COMPLAINT_LINES).collect();
+        let complaint = if lines.is_empty() { status.to_string() } else { redact::clean(&lines.join(" ")) };
         return Err(HelmError::Refused { complaint });
     }
     Ok(String::from_utf8_lossy(&output).into_owned())

@@ -11,11 +11,20 @@ use serde_json::{Map, Value};
 use super::documents::{self, ObjectDocument};
 use super::downloads;
 pub use super::references::in_list;
-use super::references::{in_parts, is_about_images, is_strong, plausible};
+use super::references::{below_hub, in_parts, is_about_images, is_strong, plausible, with_name};
+use crate::application::compose;
 use crate::oci::Reference;
+use crate::printable;
 
 /// Values in values, at most; Kubernetes' own objects have about twenty.
 const DEEPEST: usize = 64;
+
+/// The keys of drivers in the objects of NVIDIA's GPU Operator; `spec` is that of an NVIDIADriver.
+const DRIVERS: [&str; 5] = ["driver", "gds", "gdrcopy", "vgpuManager", "spec"];
+
+fn has_base_tag(driver: &Map<String, Value>) -> bool {
+    with_name(driver).is_some_and(|image| image.digest().is_none())
+}
 
 /// An image that an object names.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -52,6 +61,7 @@ pub fn in_yaml(text: &str) -> FoundImages {
             Ok(ObjectDocument { value, .. }) if is_kustomization(&value) => {
                 found.faults.push(format!("document {number} is for kustomize: use what kubectl kustomize prints"));
             }
+            Ok(ObjectDocument { value, .. }) if compose::is_compose(&value) => in_compose(&value, &mut found),
             Ok(ObjectDocument { value, repeated }) => {
                 if let Some(key) = repeated {
                     found
@@ -63,6 +73,19 @@ pub fn in_yaml(text: &str) -> FoundImages {
         }
     }
     found
+}
+
+fn in_compose(file: &Value, found: &mut FoundImages) {
+    for (service, image) in compose::images(file) {
+        let place = format!("services.{}", printable::value(service));
+        match image.map(|image| image.parse().map_err(|_| image)) {
+            Ok(Ok(image)) => drop(found.images.insert(NamedImage { image, place, certain: true })),
+            Ok(Err(text)) => found.faults.push(format!("{place} has the invalid image {:?}", printable::value(&text))),
+            Err(variable) => found
+                .faults
+                .push(format!("the image of {place} needs {}, which has no default", printable::value(&variable))),
+        }
+    }
 }
 
 /// The file that tells kustomize what to do with others (`types.Kustomization`); it is no object of a cluster.
@@ -93,6 +116,7 @@ fn in_object(object: &Value, found: &mut FoundImages) {
         object: describe(object),
         // What has no kind is no object, and only `helm test` runs its own.
         certain: !kind.is_empty() && !hook.split(',').any(|one| one.trim().starts_with("test")),
+        is_nvidia: text(object, "apiVersion").starts_with("nvidia.com/"),
         found,
     };
     match kind.as_str() {
@@ -111,6 +135,7 @@ fn in_object(object: &Value, found: &mut FoundImages) {
 struct ImageSearch<'a> {
     object: String,
     certain: bool,
+    is_nvidia: bool,
     found: &'a mut FoundImages,
 }
 
@@ -130,24 +155,37 @@ impl ImageSearch<'_> {
     }
 
     fn fields(&mut self, fields: &Map<String, Value>, depth: usize) {
-        if let Some(image) = in_parts(fields) {
-            self.add(image, "repository and tag", true);
+        let certain = self.certain;
+        // An operator starts nothing for a component that is switched off.
+        self.certain &= fields.get("enabled") != Some(&Value::Bool(false));
+        let named = with_name(fields);
+        match named.clone() {
+            Some(image) => self.add(image, "repository and image", true),
+            None => in_parts(fields).into_iter().for_each(|image| self.add(image, "repository and tag", true)),
         }
         for (key, value) in fields {
             match (key.as_str(), value) {
+                ("image" | "repository", Value::String(_)) if named.is_some() => {}
+                (key, Value::Object(driver)) if self.is_nvidia && DRIVERS.contains(&key) && has_base_tag(driver) => {
+                    self.driver(driver, depth);
+                }
                 ("containers" | "initContainers" | "ephemeralContainers", Value::Array(containers)) => {
                     containers.iter().for_each(|container| self.container(container, depth));
                 }
                 // An image that is mounted as a volume has its reference there (PodSpec, `volumes[].image`).
                 ("image", Value::Object(image)) => {
-                    if let Some(reference) = image.get("reference").and_then(Value::as_str).and_then(plausible) {
-                        self.add(reference, "image.reference", true);
+                    match image.get("reference").and_then(Value::as_str).and_then(plausible) {
+                        Some(reference) => self.add(reference, "image.reference", true),
+                        None => self.fields(image, depth + 1),
                     }
-                    self.fields(image, depth + 1);
                 }
                 ("image", Value::String(text)) => match (plausible(text), text.parse::<Reference>()) {
                     (Some(image), _) => self.add(image, "", true),
-                    (None, Ok(image)) => self.add(image, "image", false),
+                    (None, Ok(_)) if self.certain => {
+                        self.warn(&format!(
+                            "names the image {text:?} without a registry or a tag, so kk cannot tell which it is"
+                        ));
+                    }
                     _ => {}
                 },
                 (key, Value::String(text)) if is_about_images(key) => {
@@ -155,15 +193,40 @@ impl ImageSearch<'_> {
                         self.add(image, key, is_strong(text));
                     }
                 }
+                (key, Value::String(text)) if key != "name" && is_strong(text) => {
+                    plausible(text).into_iter().for_each(|image| self.add(image, key, false));
+                }
                 ("args" | "command", Value::Array(words)) => self.arguments(words),
                 _ => self.value(value, depth + 1),
             }
         }
+        self.certain = certain;
+    }
+
+    fn warn(&mut self, what: &str) {
+        self.found.warnings.insert(format!("{} {what}.", self.object));
+    }
+
+    /// NVIDIA's operator appends the operating system of each node to the tag of a driver.
+    fn driver(&mut self, fields: &Map<String, Value>, depth: usize) {
+        if let Some(image) =
+            with_name(fields).filter(|_| self.certain && fields.get("enabled") != Some(&Value::Bool(false)))
+        {
+            self.warn(&format!("needs {image}-OS for the operating system of each node, such as ubuntu24.04: list these images yourself"));
+        }
+        fields.values().filter(|value| !value.is_string()).for_each(|value| self.value(value, depth + 2));
     }
 
     fn container(&mut self, container: &Value, depth: usize) {
-        if let Some(image) = container.get("image").and_then(Value::as_str).and_then(|text| text.parse().ok()) {
-            self.add(image, "", true);
+        match container.get("image").and_then(Value::as_str).map(|text| (text, text.parse())) {
+            Some(("auto", _)) => {
+                self.warn("has the placeholder auto, which an injector replaces with an image of its own")
+            }
+            Some((_, Ok(image))) => self.add(image, "", true),
+            Some((text, Err(_))) if self.certain && !text.is_empty() => {
+                self.found.faults.push(format!("{} has the invalid image {:?}", self.object, printable::value(text)));
+            }
+            _ => {}
         }
         let words = |key: &str| container.get(key).and_then(Value::as_array).into_iter().flatten().cloned();
         self.arguments(&words("command").chain(words("args")).collect::<Vec<_>>());
@@ -224,13 +287,17 @@ impl ImageSearch<'_> {
                 self.add(image, key, false);
             }
         }
+        if text.contains("hub") {
+            let values = documents::read(text).map(|document| below_hub(&document.value)).unwrap_or_default();
+            values.into_iter().for_each(|image| self.add(image, key, false));
+        }
         // A pod that a program starts from this text names its images as every pod does.
         if !text.contains("containers") && !text.contains("Containers") {
             return;
         }
         for document in documents::split(text).iter().filter_map(|text| documents::read(text).ok()) {
             let object = format!("{}, {key}", self.object);
-            ImageSearch { object, certain: false, found: &mut *self.found }.value(&document.value, 0);
+            ImageSearch { object, certain: false, is_nvidia: false, found: &mut *self.found }.value(&document.value, 0);
         }
     }
 
@@ -362,7 +429,6 @@ metadata: {name: crd}
 spec: {default: {image: 'docker.io/x/crd:1'}}
 "), @"
         ? docker.io/istio/proxyv2:1.2 (ConfigMap settings, proxy)
-        ? docker.io/library/thanos:latest (Prometheus mon/main, image)
         ? docker.io/op/base:latest (Deployment operator, BASE_IMAGE)
         + docker.io/op/db:v1 (Deployment operator, RELATED_IMAGE_DB)
         + docker.io/op/proxy:v1 (Deployment operator, PROXY_IMAGE)
@@ -373,7 +439,36 @@ spec: {default: {image: 'docker.io/x/crd:1'}}
         + quay.io/prometheus/alertmanager:0.28 (Prometheus mon/main, repository and tag)
         ? quay.io/prometheus/prometheus:latest (Prometheus mon/main, baseImage)
         + quay.io/prometheus/prometheus:v3 (Prometheus mon/main)
+        Prometheus mon/main names the image \"thanos\" without a registry or a tag, so kk cannot tell which it is.
         ");
+    }
+
+    #[test]
+    fn names_are_put_together_and_never_invented() {
+        insta::assert_snapshot!(shown(
+            r#"
+apiVersion: nvidia.com/v1
+kind: ClusterPolicy
+spec:
+  agent: {repository: example.org/gpu, image: agent, version: v2}
+  extra: {enabled: false, repository: example.org/gpu, image: extra, tag: 3}
+  driver: {repository: example.org/gpu, image: driver, version: "580", manager: {repository: example.org/gpu, image: manager, version: v1}}
+---
+kind: Function
+spec: {package: example.org/functions/patch:v1, docs: "https://example.org/a:1"}
+---
+kind: ConfigMap
+data:
+  values: '{"global": {"hub": "example.org/mesh", "tag": "1.2", "variant": "", "proxy": {"image": "proxy"}}, "pilot": {"image": "pilot", "tag": "1.3"}}'
+---
+kind: Pod
+spec: {containers: [{image: auto}, {image: "${IMAGE}"}]}
+---
+services:
+  a: {image: "example.org/a:${TAG:-4}"}
+  b: {image: "example.org/b:${TAG}"}
+"#
+        ));
     }
 
     #[test]

@@ -11,6 +11,7 @@ mod ignore;
 pub mod images;
 mod references;
 pub mod repository;
+pub mod schema;
 pub mod values;
 
 pub use archive::{ChartContents, ChartError, ChartMetadata};

@@ -25,18 +25,52 @@ pub fn in_list(text: &str) -> Option<BTreeSet<NamedImage>> {
     (!found.is_empty()).then_some(found)
 }
 
-/// `repository` with `tag` or `digest`, as charts and custom resources write an image; `registry` may stand apart.
-pub(super) fn in_parts(fields: &Map<String, Value>) -> Option<Reference> {
-    let text = |key: &str| match fields.get(key) {
+fn text(fields: &Map<String, Value>, key: &str) -> String {
+    match fields.get(key) {
         Some(Value::String(text)) => text.trim().to_owned(),
         Some(Value::Number(number)) => number.to_string(),
         _ => String::new(),
-    };
-    let (tag, digest) = (text("tag"), text("digest"));
+    }
+}
+
+/// `repository` with `tag` or `digest`, as charts and custom resources write an image; `registry` may stand apart.
+pub(super) fn in_parts(fields: &Map<String, Value>) -> Option<Reference> {
+    let (tag, digest) = (text(fields, "tag"), text(fields, "digest"));
     if tag.is_empty() && digest.is_empty() {
         return None;
     }
-    whole(&text("registry"), &text("repository"), &tag, &digest)
+    whole(&text(fields, "registry"), &text(fields, "repository"), &tag, &digest)
+}
+
+/// `image` with `version` or `tag`, where `repository` or `registry` is what comes before its name.
+pub(super) fn with_name(fields: &Map<String, Value>) -> Option<Reference> {
+    let either =
+        |one: &str, other: &str| [text(fields, one), text(fields, other)].into_iter().find(|text| !text.is_empty());
+    let (name, version) = (text(fields, "image"), either("tag", "version")?);
+    let (tag, digest) = if version.starts_with("sha256:") { ("", &*version) } else { (&*version, "") };
+    let place = either("repository", "registry").or_else(|| name.contains('/').then(String::new))?;
+    whole(&place, &name, tag, digest).filter(|_| !name.contains([':', '@']))
+}
+
+/// The images of values in which `hub` and `tag`, often those of `global`, complete each plain `image`. Istio writes them so.
+pub(super) fn below_hub(values: &Value) -> Vec<Reference> {
+    fn search(value: &Value, outer: &[String; 3], found: &mut Vec<Reference>) {
+        let Some(fields) = value.as_object() else { return };
+        let mut own = outer.clone();
+        for fields in fields.get("global").and_then(Value::as_object).into_iter().chain([fields]) {
+            for (part, key) in own.iter_mut().zip(["hub", "tag", "variant"]) {
+                *part = Some(text(fields, key)).filter(|text| !text.is_empty()).unwrap_or(part.clone());
+            }
+        }
+        let ([hub, tag, variant], name) = (&own, text(fields, "image"));
+        if !hub.is_empty() && !tag.is_empty() && !name.contains('/') {
+            found.extend(whole(hub, &name, format!("{tag}-{variant}").trim_end_matches('-'), ""));
+        }
+        fields.values().for_each(|value| search(value, &own, found));
+    }
+    let mut found = Vec::new();
+    search(values, &Default::default(), &mut found);
+    found
 }
 
 /// A reference from its parts.

@@ -6,7 +6,7 @@ use serde_json::{Map, Value};
 
 use super::ChartContents;
 use super::images::NamedImage;
-use super::references::{in_parts, plausible, whole};
+use super::references::{in_parts, plausible, whole, with_name};
 
 /// Values in values, at most.
 const DEEPEST: usize = 64;
@@ -31,7 +31,7 @@ fn search(value: &Value, place: &str, version: &str, depth: usize, found: &mut B
         _ if depth > DEEPEST => {}
         Value::Array(items) => items.iter().for_each(|item| search(item, place, version, depth + 1, found)),
         Value::Object(fields) => {
-            let named = in_parts(fields).or_else(|| at_version(fields, version));
+            let named = with_name(fields).or_else(|| in_parts(fields)).or_else(|| at_version(fields, version));
             let image = fields.get("image").and_then(Value::as_str).and_then(plausible);
             found.extend(named.into_iter().chain(image).map(|image| NamedImage {
                 image,

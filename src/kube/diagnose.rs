@@ -15,7 +15,7 @@ const LOG_LINES: usize = 12;
 const LONGEST_LINE: usize = 300;
 
 /// `Pending`, `CrashLoopBackOff`, `Error, exit code 1`.
-fn state(pod: &Object) -> String {
+pub(super) fn state(pod: &Object) -> String {
     let statuses = items(&pod.status["initContainerStatuses"]).iter().chain(items(&pod.status["containerStatuses"]));
     let of_container = |status: &Value| {
         let ended = &status["state"]["terminated"];
@@ -113,7 +113,7 @@ impl Application {
     }
 
     /// Without the application's secrets, and without control characters.
-    fn clean(&self, text: &str) -> Vec<String> {
+    pub(super) fn clean(&self, text: &str) -> Vec<String> {
         let text = self.secrets.redactor().clean(text);
         let lines = text.lines().filter(|line| !line.trim().is_empty() && !line.starts_with("kk-"));
         lines.map(|line| printable::message(&line.chars().take(LONGEST_LINE).collect::<String>())).collect()

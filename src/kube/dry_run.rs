@@ -12,7 +12,7 @@ use super::{Application, helm};
 use crate::event::Event;
 use crate::host::Script;
 use crate::install::application::stores;
-use crate::install::release::rendered;
+use crate::install::release::{Release, rendered};
 use crate::ledger::{Failure, Ledger, Plan, Version};
 use crate::printable;
 
@@ -85,8 +85,15 @@ impl Application {
                 json!({ "name": format!("{}-dry-run", object["metadata"]["name"].as_str().unwrap_or_default()) });
             object
         }));
-        let mut reasons = self.submit(own, false).await?;
-        reasons.extend(self.submit(self.pods_of_charts().await?, true).await?);
+        // A field that a patch has misspelt is refused too. That costs a request for the API's schema.
+        let strict = version.record.application.parts().any(|(_, service)| !service.patch.is_empty());
+        let mut reasons = self.submit(own, false, strict).await?;
+        let of_charts = self.objects_of_charts().await?;
+        if self.delivery.lacks_ingress && of_charts.iter().any(|object| object["kind"] == "Ingress") {
+            let message = "A chart has an Ingress, and the cluster has no ingress controller.".to_owned();
+            self.events.emit(Event::Warning { message });
+        }
+        reasons.extend(self.submit(of_charts.iter().filter_map(pod_of).collect(), true, false).await?);
         self.validated = reasons.is_empty();
         if reasons.is_empty() {
             return Ok(());
@@ -105,18 +112,23 @@ impl Application {
             .hint(hint))
     }
 
-    async fn submit(&self, objects: Vec<Value>, of_chart: bool) -> Result<Vec<String>, Failure> {
+    async fn submit(&self, objects: Vec<Value>, of_chart: bool, strict: bool) -> Result<Vec<String>, Failure> {
         if objects.is_empty() {
             return Ok(Vec::new());
         }
         let list = json!({ "apiVersion": "v1", "kind": "List", "items": objects }).to_string();
         match self
             .kubectl
-            .run(
-                &self
-                    .kubectl
-                    .command_with(["create", "--dry-run=server", "--validate=false", "--filename", "-"], &list),
-            )
+            .run(&self.kubectl.command_with(
+                [
+                    "create",
+                    "--dry-run=server",
+                    if strict { "--validate=strict" } else { "--validate=false" },
+                    "--filename",
+                    "-",
+                ],
+                &list,
+            ))
             .await
         {
             Err(failure) if failure.certain && !is_status(&failure, "AlreadyExists") => {
@@ -127,25 +139,24 @@ impl Application {
         }
     }
 
-    async fn pods_of_charts(&self) -> Result<Vec<Value>, Failure> {
-        let mut pods = Vec::new();
-        for (name, release) in
-            self.delivery.releases.iter().filter(|(name, _)| *name != self.name() && **name != stores(self.name()))
-        {
-            let script = Script::calling(&rendered(release, &self.delivery.kubernetes), Duration::from_secs(120));
-            let ended = self.kubectl.machine.run(&script).await?;
-            if ended.status != 0 {
-                // A chart that looks objects up may render only against the cluster.
-                let message = format!(
-                    "The pods of {name} cannot be checked in advance: {}",
-                    printable::message(&ended.complaint())
-                );
-                self.events.emit(Event::Warning { message });
-            }
-            let objects = ended.stdout.split("\n---\n").filter_map(|text| serde_yaml::from_str::<Value>(text).ok());
-            pods.extend(objects.filter_map(|object| pod_of(&object)));
+    async fn objects_of_charts(&self) -> Result<Vec<Value>, Failure> {
+        let (name, mut objects) = (self.name(), Vec::new());
+        for release in self.delivery.releases.values().filter(|one| one.name != name && one.name != stores(name)) {
+            objects.extend(self.rendered(release).await?);
         }
-        Ok(pods)
+        Ok(objects)
+    }
+
+    /// The objects of a chart; none, with a warning, if it renders only against the cluster.
+    pub(super) async fn rendered(&self, release: &Release) -> Result<Vec<Value>, Failure> {
+        let script = Script::calling(&rendered(release, &self.delivery.kubernetes), Duration::from_secs(120));
+        let (name, ended) = (&release.name, self.kubectl.machine.run(&script).await?);
+        if ended.status != 0 {
+            let message =
+                format!("The pods of {name} cannot be checked in advance: {}", printable::message(&ended.complaint()));
+            self.events.emit(Event::Warning { message });
+        }
+        Ok(ended.stdout.split("\n---\n").filter_map(|text| serde_yaml::from_str(text).ok()).collect())
     }
 }
 

@@ -79,6 +79,15 @@ impl Kubectl {
         self.patience = PATIENCE;
     }
 
+    /// The same, giving up at the first missing answer.
+    pub(super) fn impatient(&self) -> Self {
+        Self { patience: Duration::ZERO, ..self.clone() }
+    }
+
+    pub(super) fn in_namespace(&self, namespace: &str) -> Self {
+        Self { namespace: namespace.to_owned(), ..self.clone() }
+    }
+
     /// A command line for the shell.
     pub(super) fn command<T: AsRef<str>>(&self, arguments: impl IntoIterator<Item = T>) -> String {
         format!("{} --namespace {} {}", self.tools.kubectl(), quote(&self.namespace), quote_all(arguments))

@@ -10,9 +10,12 @@ mod helm;
 mod jobs;
 mod kubectl;
 mod legacy;
+mod monitoring;
 mod objects;
+mod observe;
 pub mod probe;
 mod secrets;
+mod site_secrets;
 mod storage;
 pub mod volumes;
 mod workloads;
@@ -28,16 +31,20 @@ use time::OffsetDateTime;
 
 pub use data::{ArchiveSource, Export, Exported, Opener};
 pub use kubectl::Kubectl;
+pub use monitoring::{AlertState, AlertStatus};
 pub use objects::Snapshot;
+pub use observe::{LineSink, LogOptions, MOST_FOLLOWED, PodStatus};
 pub use secrets::Secrets;
+pub use site_secrets::PULL as PULL_SECRET;
 pub use storage::{ArchiveEntry, ArchiveLog, FailedBackup, Stored};
 pub use workloads::WorkloadPods;
 
-use crate::application::objects::ClusterFacts;
+use crate::application::objects::{ClusterFacts, node_service};
 use crate::application::{VersionRecord, duration};
 use crate::event::{Event, Events};
+use crate::install::certs::Pair;
 use crate::install::release::Release;
-use crate::ledger::{Action, Failure, Ledger, Observed, Outcome, Plan, Role, Target, Version};
+use crate::ledger::{Action, Failure, Goal, Ledger, Observed, Outcome, Plan, Role, Target, Version};
 
 /// What a deployment brings from its bundle.
 #[derive(Default)]
@@ -51,6 +58,12 @@ pub struct Delivery {
     pub values: Secrets,
     /// The credentials that pods pull images with, as Docker stores them.
     pub pull: Option<SecretString>,
+    /// Whether pods need them, also where an earlier deployment stored them.
+    pub has_pull_secret: bool,
+    /// For the addresses that are served over HTTPS.
+    pub certificate: Option<Pair>,
+    /// Whether the cluster is known to have no ingress controller.
+    pub lacks_ingress: bool,
     /// `v1.34.3`
     pub kubernetes: String,
     pub cluster: ClusterFacts,
@@ -94,9 +107,12 @@ impl Application {
     async fn install(&self, release: &str, role: Role, version: &Version, ledger: &Ledger) -> Result<Outcome, Failure> {
         let wanted = self.delivery.releases.get(release);
         let wanted = wanted.ok_or_else(|| Failure::new(format!("the bundle has no release {release}")))?;
-        self.prepare_release(release, version, true).await?;
+        self.prepare_release(release, version, ledger, true).await?;
         // Hooks of a chart expect that Helm waits. For its own objects kk waits itself, and says more when they fail.
         let is_chart = release != self.name() && release != crate::install::application::stores(self.name());
+        if is_chart {
+            self.let_chart_pull(wanted).await?;
+        }
         let installed = tokio::select! {
             installed = helm::install(&self.kubectl, wanted, is_chart) => installed,
             failure = self.keep_unsticking(release), if is_chart => Err(failure),
@@ -108,15 +124,48 @@ impl Application {
     }
 
     /// Protects the release's claims, and gives its StatefulSets the volume sizes of a version.
-    async fn prepare_release(&self, release: &str, version: &Version, grow: bool) -> Result<Snapshot, Failure> {
+    async fn prepare_release(
+        &self,
+        release: &str,
+        version: &Version,
+        ledger: &Ledger,
+        grow: bool,
+    ) -> Result<Snapshot, Failure> {
+        self.free_node_ports(release, version, ledger).await?;
         let snapshot = Snapshot::take(&self.kubectl).await?;
         volumes::protect(&self.kubectl, &snapshot, release).await?;
         volumes::fit(&self.kubectl, &snapshot, release, &version.record, grow).await?;
         Ok(snapshot)
     }
 
-    async fn roll_back(&self, release: &str, revision: u32, version: &Version) -> Result<Outcome, Failure> {
-        let snapshot = self.prepare_release(release, version, false).await?;
+    /// Helm deletes a Service only after it has changed the others, which may need its node ports.
+    async fn free_node_ports(&self, release: &str, version: &Version, ledger: &Ledger) -> Result<(), Failure> {
+        let (name, stores) = (self.name(), crate::install::application::stores(self.name()));
+        let of = |version: &Version| -> Vec<String> {
+            let (spec, known) = (&version.record.application, version.record.known(name));
+            let own = [(name, &spec.services), (&stores, &spec.stores)].into_iter().filter(|(own, _)| *own == release);
+            own.flat_map(|(_, all)| all).filter_map(|(name, service)| node_service(name, service, &known)).collect()
+        };
+        let wanted = of(version);
+        let gone: Vec<String> = ledger.versions().flat_map(|one| of(one)).filter(|one| !wanted.contains(one)).collect();
+        match gone.is_empty() {
+            true => Ok(()),
+            false => {
+                self.kubectl
+                    .delete(&["services"].into_iter().chain(gone.iter().map(String::as_str)).collect::<Vec<_>>())
+                    .await
+            }
+        }
+    }
+
+    async fn roll_back(
+        &self,
+        release: &str,
+        revision: u32,
+        version: &Version,
+        ledger: &Ledger,
+    ) -> Result<Outcome, Failure> {
+        let snapshot = self.prepare_release(release, version, ledger, false).await?;
         helm::roll_back(&self.kubectl, &snapshot, release, revision, start_limit(&version.record))
             .await
             .map(Outcome::Revision)
@@ -180,9 +229,13 @@ impl Target for Application {
             Action::RollBack(release, to, role) => {
                 let stores = ledger.deployments.iter().flat_map(|one| &one.stores).chain(&ledger.stores);
                 let owner = stores.filter(|_| *role == Role::Store).find(|one| one.releases.get(release) == Some(to));
-                self.roll_back(release, to.revision, owner.map_or(version, |stores| &stores.version)).await
+                self.roll_back(release, to.revision, owner.map_or(version, |stores| &stores.version), ledger).await
             }
             Action::Uninstall(release) => {
+                // First, so that stopping the pods raises no alert.
+                if release == self.name() {
+                    self.publish(None, ledger).await;
+                }
                 volumes::protect(&self.kubectl, &Snapshot::take(&self.kubectl).await?, release).await?;
                 helm::uninstall(&self.kubectl, release).await.map(changed)
             }
@@ -190,7 +243,18 @@ impl Target for Application {
             Action::Revert { adopt } => {
                 self.run_job(ledger.versions().next().unwrap_or(version), ledger, *adopt).await.map(done)
             }
-            Action::Start => self.start(ledger, Role::Service, version).await,
+            Action::Start => {
+                let started = self.start(ledger, Role::Service, version).await?;
+                let published = plan.goal != Goal::Backup && self.publish(Some(&version.record), ledger).await;
+                Ok(match started {
+                    Outcome::Started { changed, volumes } => {
+                        Outcome::Started { changed: changed || published, volumes }
+                    }
+                    other => other,
+                })
+            }
+            Action::Restart(services) => self.restart(services, ledger, version).await.map(done),
+            Action::StoreSiteSecrets => self.store_site_secrets().await.map(changed),
             Action::Check => self.check(&version.record, ledger).await.map(|()| Outcome::Unchanged),
             Action::DeleteBackup(backup) => self.delete_backup(backup, ledger).await.map(done),
             Action::Prune => self.prune(ledger).await.map(done),

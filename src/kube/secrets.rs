@@ -8,18 +8,18 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::kubectl::Deadline;
-use super::objects::{Metadata, RELEASE, items};
+use super::objects::{Metadata, RELEASE};
 use super::{Application, Delivery, Kubectl};
+use crate::application::binary;
 use crate::application::objects::INSTANCE;
 use crate::host::{Script, quote, quote_all};
 use crate::install::application::store_pod;
 use crate::ledger::{Failure, Ledger, Version};
 use crate::redact::Redactor;
 
-const PULL: &str = "kk-registry";
 const BACKUP_ACCOUNT: &str = "kk-backup";
 
 pub type Values = BTreeMap<String, SecretString>;
@@ -38,7 +38,13 @@ struct Secret {
 }
 
 fn decoded(data: &str) -> Option<SecretString> {
-    String::from_utf8(BASE64.decode(data).ok()?).ok().map(SecretString::from)
+    let text = String::from_utf8(BASE64.decode(data).ok()?).ok().filter(|text| !text.contains('\0'));
+    Some(text.unwrap_or_else(|| binary::mark(data)).into())
+}
+
+fn encoded(value: &SecretString) -> String {
+    let text = value.expose_secret();
+    binary::base64_of(text).map_or_else(|| BASE64.encode(text), str::to_owned)
 }
 
 impl Secrets {
@@ -94,8 +100,7 @@ impl Delivery {
             return (*name).to_owned();
         }
         let name = format!("{prefix}{}", numbered.last().map_or(1, |(number, ..)| number.saturating_add(1)));
-        let data: BTreeMap<_, _> =
-            values.iter().map(|(key, value)| (key, BASE64.encode(value.expose_secret()))).collect();
+        let data: BTreeMap<_, _> = values.iter().map(|(key, value)| (key, encoded(value))).collect();
         let metadata = json!({ "name": name, "labels": { INSTANCE: application, "kk.dev/settings": application } });
         let object =
             json!({ "apiVersion": "v1", "kind": "Secret", "metadata": metadata, "immutable": true, "data": data });
@@ -111,33 +116,7 @@ impl Application {
         for secret in &self.delivery.secrets {
             changed |= self.kubectl.create(secret.expose_secret()).await?;
         }
-        Ok(changed | self.let_pods_pull().await?)
-    }
-
-    /// Stores the credentials for the registry, and adds them to the default ServiceAccount.
-    pub async fn let_pods_pull(&self) -> Result<bool, Failure> {
-        let (kubectl, Some(credentials)) = (&self.kubectl, &self.delivery.pull) else { return Ok(false) };
-        let data = json!({ ".dockerconfigjson": BASE64.encode(credentials.expose_secret()) });
-        let (secret, account) = (["secret", PULL], ["serviceaccount", "default"]);
-        let (secret, account) = tokio::try_join!(kubectl.get::<Value>(&secret), kubectl.get::<Value>(&account))?;
-        let outdated = secret.as_ref().is_none_or(|secret| secret["data"] != data);
-        if secret.is_none() {
-            let metadata = json!({ "name": PULL, "labels": { INSTANCE: self.name() } });
-            let kind = "kubernetes.io/dockerconfigjson";
-            let object =
-                json!({ "apiVersion": "v1", "kind": "Secret", "metadata": metadata, "type": kind, "data": data });
-            kubectl.create(&object.to_string()).await?;
-        } else if outdated {
-            kubectl.patch(&format!("secret/{PULL}"), &json!({ "data": data })).await?;
-        }
-        // A patch replaces the whole list, so the site's own entries are repeated.
-        let mut names = items(&account.unwrap_or_default()["imagePullSecrets"]).to_vec();
-        let missing = names.iter().all(|entry| entry["name"] != PULL);
-        if missing {
-            names.push(json!({ "name": PULL }));
-            kubectl.patch("serviceaccount/default", &json!({ "imagePullSecrets": names })).await?;
-        }
-        Ok(outdated || missing)
+        Ok(changed | self.store_site_secrets().await?)
     }
 
     /// Runs the vendor's command that gives a store the value of another Secret.

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::objects::{Object, RELEASE, items};
 use super::{Kubectl, Snapshot, storage};
 use crate::application::VersionRecord;
-use crate::application::objects::INSTANCE;
+use crate::application::objects::{INSTANCE, governing_service};
 use crate::install::application::stores;
 use crate::ledger::{BackupPart, Dump, Failure, Ledger, Observed, Role, Version, Volume};
 use crate::printable;
@@ -236,7 +236,7 @@ pub(super) async fn protect(kubectl: &Kubectl, snapshot: &Snapshot, release: &st
     Ok(())
 }
 
-/// Gives the StatefulSets of a release the volume sizes of a version. `grow`: their claims too.
+/// Gives the StatefulSets of a release the volume sizes and the pod names of a version. `grow`: their claims too.
 pub(super) async fn fit(
     kubectl: &Kubectl,
     snapshot: &Snapshot,
@@ -246,30 +246,36 @@ pub(super) async fn fit(
 ) -> Result<(), Failure> {
     let known = record.known(&kubectl.namespace);
     let generated = release == kubectl.namespace || release == stores(&kubectl.namespace);
-    for (name, data) in
-        record.application.parts().filter(|_| generated).filter_map(|(name, one)| Some((name, one.data.as_ref()?)))
-    {
+    for (name, service) in record.application.parts().filter(|(_, one)| generated && one.data.is_some()) {
         let Some(set) = snapshot.find("StatefulSet", name).filter(|set| set.release() == Some(release)) else {
             continue;
         };
-        let Some(size) = canonical_quantity(&known.plainly(&data.size)) else { continue };
+        let mut spec = set.spec.clone();
+        let size = service.data.as_ref().and_then(|data| canonical_quantity(&known.plainly(&data.size)));
         let size_of = |claim: &Value| claim["resources"]["requests"]["storage"].as_str().and_then(parse_quantity);
-        if size_of(&set.spec["volumeClaimTemplates"][0]["spec"]) == parse_quantity(&size) {
+        if let Some(size) =
+            size.filter(|size| size_of(&set.spec["volumeClaimTemplates"][0]["spec"]) != parse_quantity(size))
+        {
+            let of_set = |claim: &&Object| set.mounts(claim.name()) && !is_backup_claim(&kubectl.namespace, claim);
+            let patch = json!({ "spec": { "resources": { "requests": { "storage": size } } } });
+            for claim in
+                snapshot.claims().filter(of_set).filter(|claim| grow && size_of(&claim.spec) < parse_quantity(&size))
+            {
+                kubectl.patch(&claim.reference(), &patch).await?;
+            }
+            if let Some(storage) = spec.pointer_mut("/volumeClaimTemplates/0/spec/resources/requests/storage") {
+                *storage = json!(size);
+            }
+        }
+        let governing = governing_service(name, service);
+        if spec["serviceName"].as_str().is_some_and(|own| own != governing) {
+            spec["serviceName"] = json!(governing);
+            spec["podManagementPolicy"] = json!(if service.stable_names { "Parallel" } else { "OrderedReady" });
+        }
+        if spec == set.spec {
             continue;
         }
-        let of_set = |claim: &&Object| set.mounts(claim.name()) && !is_backup_claim(&kubectl.namespace, claim);
-        for claim in
-            snapshot.claims().filter(of_set).filter(|claim| grow && size_of(&claim.spec) < parse_quantity(&size))
-        {
-            kubectl
-                .patch(&claim.reference(), &json!({ "spec": { "resources": { "requests": { "storage": size } } } }))
-                .await?;
-        }
-        // The claim templates of a StatefulSet cannot be changed, so a new one takes over its pods.
-        let mut spec = set.spec.clone();
-        if let Some(storage) = spec.pointer_mut("/volumeClaimTemplates/0/spec/resources/requests/storage") {
-            *storage = json!(size);
-        }
+        // These fields of a StatefulSet cannot be changed, so a new one takes over its pods.
         let metadata = json!({ "name": name, "labels": set.metadata.labels, "annotations": set.metadata.annotations });
         let object = json!({ "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": metadata, "spec": spec });
         kubectl

@@ -11,7 +11,9 @@ use super::{Application, Snapshot, helm, jobs, start_limit, volumes};
 use crate::application::{VersionRecord, duration};
 use crate::host::Script;
 use crate::install::application::stores;
-use crate::ledger::{Failure, HelmRevision, HelmStatus, Ledger, Observed, Outcome, ReleaseState, Role, Version};
+use crate::ledger::{
+    Failure, HelmRevision, HelmStatus, Ledger, Observed, Outcome, ReleaseState, Role, Target, Version,
+};
 use crate::printable;
 
 /// On a stopped workload: how many replicas it had. Another run may be the one that starts it.
@@ -69,9 +71,7 @@ fn expected(name: &str, record: &VersionRecord) -> Vec<(String, String, u64)> {
     let (spec, known) = (&record.application, record.known(name));
     let wanted = spec.parts().filter(|(_, one)| one.schedule.is_empty() && known.is_wanted(&one.when));
     let release = |part: &str| if spec.stores.contains_key(part) { stores(name) } else { name.to_owned() };
-    wanted
-        .map(|(part, one)| (part.clone(), release(part), known.plainly(&one.copies).trim().parse().unwrap_or(1)))
-        .collect()
+    wanted.map(|(part, one)| (part.clone(), release(part), u64::from(one.replicas(&known)))).collect()
 }
 
 impl Snapshot {
@@ -200,11 +200,46 @@ impl Application {
             }
             if !deadline.wait().await {
                 let waiting: Vec<&Object> = workloads.into_iter().filter(|one| !one.is_rolled_out()).collect();
-                let names: Vec<String> = waiting.iter().map(|one| printable::value(one.name())).collect();
-                let failure = Failure::new(format!("not ready within {} s: {}", limit.as_secs(), names.join(", ")));
-                return Err(failure.details(self.diagnose(&snapshot, &waiting, false).await));
+                return Err(self.not_ready(&snapshot, &waiting, limit).await);
             }
         }
+    }
+
+    /// Replaces the pods of these workloads, as `kubectl rollout restart` does, and waits until they are ready.
+    pub(super) async fn restart(&self, names: &[String], ledger: &Ledger, version: &Version) -> Result<(), Failure> {
+        let chosen = |snapshot: &Snapshot| -> Vec<Object> {
+            let owned = snapshot.owned(ledger).into_iter().map(|(workload, _)| workload);
+            owned.filter(|one| one.kind != "CronJob" && names.iter().any(|name| name == one.name())).cloned().collect()
+        };
+        let annotations = json!({ "kubectl.kubernetes.io/restartedAt": crate::quantity::moment(Target::now(self)) });
+        let patch = json!({ "spec": { "template": { "metadata": { "annotations": annotations } } } });
+        for workload in chosen(&Snapshot::take(&self.kubectl).await?) {
+            if workload.partition().is_none() {
+                return Err(Failure::new(format!(
+                    "{} has the update strategy OnDelete: delete its pods yourself",
+                    workload.name()
+                )));
+            }
+            self.kubectl.patch(&workload.reference(), &patch).await?;
+        }
+        let limit = start_limit(&version.record);
+        let mut deadline = Deadline::after(limit);
+        loop {
+            let snapshot = Snapshot::take(&self.kubectl).await?;
+            let workloads = chosen(&snapshot);
+            let waiting: Vec<&Object> = workloads.iter().filter(|one| !one.is_rolled_out()).collect();
+            if !self.unstick(&snapshot, &waiting).await? && waiting.is_empty() {
+                return Ok(());
+            } else if !deadline.wait().await {
+                return Err(self.not_ready(&snapshot, &waiting, limit).await);
+            }
+        }
+    }
+
+    async fn not_ready(&self, snapshot: &Snapshot, waiting: &[&Object], limit: Duration) -> Failure {
+        let names: Vec<String> = waiting.iter().map(|one| printable::value(one.name())).collect();
+        let failure = Failure::new(format!("not ready within {} s: {}", limit.as_secs(), names.join(", ")));
+        failure.details(self.diagnose(snapshot, waiting, false).await)
     }
 
     pub(super) async fn restart_stores(&self, ledger: &Ledger) -> Result<(), Failure> {
@@ -241,11 +276,7 @@ impl Application {
     /// Requests the page of the vendor's check through the API server, because hosts may have no HTTP client.
     pub(super) async fn check(&self, record: &VersionRecord, ledger: &Ledger) -> Result<(), Failure> {
         let spec = &record.application;
-        let Some((check, port)) =
-            spec.check.as_ref().and_then(|check| Some((check, spec.services.get(&check.service)?.port?)))
-        else {
-            return Ok(());
-        };
+        let Some((check, port)) = spec.check.as_ref().zip(spec.check_port()) else { return Ok(()) };
         let path = format!("/api/v1/namespaces/{}/services/{}:{port}/proxy{}", self.name(), check.service, check.path);
         let script =
             Script::calling(&format!("{} >/dev/null", self.kubectl.command(["get", "--raw", &path])), SHUTDOWN);
@@ -262,7 +293,8 @@ impl Application {
         let failure = self.kubectl.confirm(Failure::new(message).details(self.quoted(&said))).await;
         let Ok(snapshot) = Snapshot::take(&self.kubectl).await else { return Err(failure) };
         let mut services = snapshot.of_role(ledger, Role::Service);
-        services.retain(|service| service.name() == check.service);
+        // The Service of a chart may have another name than its workload.
+        services.retain(|service| service.name() == check.service || !spec.services.contains_key(&check.service));
         Err(failure.details(self.diagnose(&snapshot, &services, true).await))
     }
 

@@ -99,6 +99,10 @@ pub enum Action {
     },
     /// Starts stopped services and waits until all are ready.
     Start,
+    /// Replaces the pods of these workloads and waits until they are ready. The ledger does not change.
+    Restart(Vec<String>),
+    /// Gives the cluster the site's certificate and its credentials for the registry, where nothing else changes.
+    StoreSiteSecrets,
     Check,
     Commit,
     DeleteBackup(Arc<Backup>),
@@ -145,6 +149,8 @@ impl Action {
             Self::Restore(_) => "restore",
             Self::Migrate { .. } | Self::Revert { .. } => "migrate",
             Self::Start => "start",
+            Self::Restart(_) => "restart",
+            Self::StoreSiteSecrets => "site-secrets",
             Self::Check => "check",
             Self::Commit => "end",
             Self::DeleteBackup(_) => "delete-backup",

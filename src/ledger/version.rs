@@ -27,6 +27,9 @@ pub struct Version {
     /// The passwords that its stores use: setting → the oldest Secret with that value.
     pub credentials: BTreeMap<String, String>,
     pub dumps: Vec<Dump>,
+    /// A short digest of each of the vendor's files, by its path. Empty where an earlier release of `kk` deployed it.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub files: BTreeMap<String, String>,
 }
 
 /// The bundle that a version came from.

@@ -56,6 +56,7 @@ pub fn change(cluster: &Cluster, name: &str, supply: Supply, plan: &ledger::Plan
             earlier => format!("{own}-{}", earlier + 1),
         };
         let (id, subject) = (format!("application/{name}/{stage}"), subject(action));
+        let changes = changes || matches!(action, Action::StoreSiteSecrets);
         let work = OperatorWork::Application(ApplicationAction { index, id, title: title.clone(), subject, changes });
         stages.stage(stage, title).operator([work]);
     }
@@ -106,6 +107,8 @@ pub fn title(action: &Action, plan: &ledger::Plan) -> String {
         Action::Migrate { .. } => format!("Migrate the data to {version}"),
         Action::Revert { .. } => "Undo the migration with backRun".to_owned(),
         Action::Start => "Start the services and wait for them".to_owned(),
+        Action::Restart(services) => format!("Restart the pods of {}", services.join(", ")),
+        Action::StoreSiteSecrets => "Store the certificate and the registry's credentials".to_owned(),
         Action::Check => "Run the vendor's check".to_owned(),
         Action::Commit => "Record the result in the ledger".to_owned(),
         Action::DeleteBackup(backup) if backup.complete => format!("Delete the backup {}", backup.id),

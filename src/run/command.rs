@@ -13,8 +13,10 @@ pub enum Command {
     AppBackup,
     AppDeploy,
     AppRemove,
+    AppRestart,
     AppRestore,
     AppRollback,
+    AppSet,
     Apply,
     ArtifactImport,
     ArtifactStorePrune,
@@ -40,7 +42,7 @@ pub enum Command {
 
 impl Command {
     /// All of them.
-    pub const ALL: [Self; 31] = [
+    pub const ALL: [Self; 33] = [
         Self::AddNodes,
         Self::AddonApply,
         Self::AddonRemove,
@@ -49,8 +51,10 @@ impl Command {
         Self::AppBackup,
         Self::AppDeploy,
         Self::AppRemove,
+        Self::AppRestart,
         Self::AppRestore,
         Self::AppRollback,
+        Self::AppSet,
         Self::Apply,
         Self::ArtifactImport,
         Self::ArtifactStorePrune,
@@ -87,6 +91,8 @@ impl Command {
             Self::AppDeploy => "app deploy",
             Self::AppRemove => "app remove",
             Self::AppRollback => "app rollback",
+            Self::AppRestart => "app restart",
+            Self::AppSet => "app set",
             Self::Apply => "apply",
             Self::ArtifactImport => "artifact import",
             Self::ArtifactStorePrune => "artifact store prune",
@@ -134,7 +140,9 @@ impl Command {
             | Self::Adopt
             | Self::AppDeploy
             | Self::AppRemove
+            | Self::AppRestart
             | Self::AppRestore
+            | Self::AppSet
             | Self::AppRollback
             | Self::Apply
             | Self::CertsRenew

@@ -4,6 +4,8 @@ use super::table;
 use crate::jobs::app::backups::BackupRow;
 use crate::jobs::app::history;
 use crate::jobs::app::list::{AppRow, AppState};
+use crate::jobs::app::status::AppStatus;
+use crate::kube::AlertState;
 use crate::language::word;
 use crate::ledger::{Goal, Purpose};
 use crate::{printable, quantity};
@@ -33,6 +35,35 @@ pub fn applications(rows: &[AppRow]) -> String {
         ]
     });
     table(&["application", "version", "since", "state", "address"], lines).trim_end().to_owned()
+}
+
+/// The line of an application, then its pods and its alerts.
+pub fn application_status(status: &AppStatus) -> String {
+    let pods = status.pods.iter().map(|pod| {
+        let name = pod.name.clone().unwrap_or_else(|| pod.service.clone());
+        let ready = word(if pod.ready { "yes" } else { "no" }).into_owned();
+        [name, ready, pod.state.clone(), pod.restarts.to_string(), pod.node.clone().unwrap_or_default()]
+    });
+    let reasons = status
+        .pods
+        .iter()
+        .filter_map(|pod| Some(format!("{}: {}\n", pod.name.as_ref().unwrap_or(&pod.service), pod.reason.as_ref()?)));
+    let alerts = status.alerts.iter().map(|alert| {
+        let state = match alert.state {
+            AlertState::Inactive => "inactive",
+            AlertState::Pending => "pending",
+            AlertState::Firing => "FIRING",
+            AlertState::Failing => "query fails",
+            AlertState::NotLoaded => "not loaded",
+            AlertState::Unknown => "unknown",
+        };
+        [alert.name.clone(), word(state).into_owned()]
+    });
+    let mut parts = vec![applications(std::slice::from_ref(&status.row))];
+    parts.extend((!status.pods.is_empty()).then(|| table(&["pod", "ready", "state", "restarts", "node"], pods)));
+    parts.push(reasons.collect());
+    parts.extend((!status.alerts.is_empty()).then(|| table(&["alert", "state"], alerts)));
+    parts.iter().map(|part| part.trim_end()).filter(|part| !part.is_empty()).collect::<Vec<_>>().join("\n\n")
 }
 
 /// One line for each attempt to change an application.

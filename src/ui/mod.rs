@@ -36,7 +36,7 @@ use std::io::{IsTerminal, Write};
 use std::sync::Arc;
 
 pub use addon::{addons, catalogue};
-pub use application::{application_backups, applications, versions};
+pub use application::{application_backups, application_status, applications, versions};
 pub use artifact::{contents, converted, forecast, images, pushed, serving, sufficiency};
 pub use cache::cache;
 pub use changes::changes;
@@ -83,6 +83,15 @@ pub fn print_line(line: &str) -> Result<(), JobError> {
             Err(JobError::new(Kind::Internal, "cannot write to standard output").because(error))
         }
         _ => Ok(()),
+    }
+}
+
+/// Writes a line of a stream that may never end. When the pipe is closed (`| head`), the process ends quietly.
+pub fn print_log_line(line: &str) {
+    if writeln!(std::io::stdout(), "{}", printable::page(line))
+        .is_err_and(|error| error.kind() == std::io::ErrorKind::BrokenPipe)
+    {
+        std::process::exit(0);
     }
 }
 

@@ -57,7 +57,7 @@ fn chart(name: &str, version: &str, template: &str) -> Vec<u8> {
     tgz(&[(&format!("{name}/Chart.yaml"), &metadata), (&format!("{name}/templates/a.yaml"), template)])
 }
 
-fn publish_helm(world: &World, archive: &[u8]) {
+pub fn publish_helm(world: &World, archive: &[u8]) {
     for arch in ["amd64", "arm64"] {
         let name = format!("helm-v4.2.4-linux-{arch}.tar.gz");
         world.files.put(&format!("/get.helm.sh/{name}"), archive.to_vec());

@@ -1,5 +1,6 @@
 //! Downloads, and `kk artifact export`, `verify` and `inspect`, with a file server and a real registry on loopback.
 
+mod applications;
 mod arm64;
 mod bad_days;
 mod carried;

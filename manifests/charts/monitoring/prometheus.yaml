@@ -3,7 +3,7 @@ global:
 {{- if eq .Values.engine "prometheus" }}
   evaluation_interval: 30s
   external_labels: {cluster: {{ .Values.cluster | quote }}, replica: "${POD_NAME}"}
-rule_files: [/etc/prometheus/rules-*.yaml]
+rule_files: [/etc/prometheus/rules-*.yaml, /etc/application-rules/*.yaml]
 alerting:
   # Both replicas raise the same alert.
   alert_relabel_configs: [{regex: replica, action: labeldrop}]

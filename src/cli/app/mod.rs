@@ -3,6 +3,7 @@
 mod backup;
 mod config;
 mod deploy;
+mod operate;
 mod registry;
 mod which;
 
@@ -16,12 +17,16 @@ use crate::ui;
 use deploy::tell;
 use which::{AppLookFlags, WhichFlags, options};
 
-/// Deploy, roll back, back up, restore and remove applications of a vendor
+/// Deploy, operate, roll back, back up, restore and remove applications of a vendor
 #[derive(Subcommand, Debug)]
 pub enum AppCommand {
     Config(config::Args),
     Deploy(Box<deploy::Args>),
     List(AppListArgs),
+    Status(operate::StatusArgs),
+    Logs(operate::LogsArgs),
+    Restart(operate::RestartArgs),
+    Set(operate::SetArgs),
     History(AppHistoryArgs),
     Rollback(AppRollbackArgs),
     Backup(backup::BackupArgs),
@@ -35,6 +40,10 @@ pub fn run(command: AppCommand) -> Result<(), JobError> {
         AppCommand::Config(args) => config::run(args),
         AppCommand::Deploy(args) => deploy::run(*args),
         AppCommand::List(args) => list(args),
+        AppCommand::Status(args) => operate::status(args),
+        AppCommand::Logs(args) => operate::logs(args),
+        AppCommand::Restart(args) => operate::restart(args),
+        AppCommand::Set(args) => operate::set(args),
         AppCommand::History(args) => history(args),
         AppCommand::Rollback(args) => rollback(args),
         AppCommand::Backup(args) => backup::backup(args),

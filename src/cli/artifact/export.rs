@@ -48,6 +48,9 @@ pub struct Args {
     /// Run kk artifact check for this cluster file before anything is written
     #[arg(short = 'f', long = "filename", value_name = "FILE")]
     pub filename: Option<PathBuf>,
+    /// Do not render the charts of an Application to check that it lists all their images
+    #[arg(long)]
+    pub skip_chart_check: bool,
     #[command(flatten)]
     pub executables: ExecutablesFlag,
     /// Sign the bundle with this key, as kk artifact sign does
@@ -115,6 +118,7 @@ pub fn run(args: Args) -> Result<(), JobError> {
         overwrite,
         base: args.base,
         cluster_file: args.filename,
+        skip_chart_check: args.skip_chart_check,
         no_cache: args.no_cache,
         sync: args.sync,
         signing: args.sign_key.map(|key| Signing { key, passphrase: args.passphrase.source() }),

@@ -1,5 +1,6 @@
 //! `kk create …`
 
+mod application;
 pub mod cluster;
 mod config;
 pub mod manifest;
@@ -8,18 +9,20 @@ use clap::Subcommand;
 
 use crate::jobs::JobError;
 
-/// Create a cluster, a cluster file or a manifest
+/// Create a cluster, a cluster file, a manifest or an Application
 #[derive(Subcommand, Debug)]
 pub enum CreateCommand {
     Cluster(cluster::Args),
     Config(config::Args),
     Manifest(manifest::Args),
+    Application(application::Args),
 }
 
 pub fn run(command: CreateCommand) -> Result<(), JobError> {
     match command {
         CreateCommand::Cluster(args) => cluster::run(args),
         CreateCommand::Config(args) => config::run(args),
+        CreateCommand::Application(args) => application::run(args),
         CreateCommand::Manifest(args) => manifest::run(args),
     }
 }

@@ -39,6 +39,9 @@ pub struct Args {
     /// Catalog of components to use instead of the built-in one
     #[arg(long, value_name = "FILE")]
     catalog: Option<PathBuf>,
+    /// Do not render the charts of an Application to check that it lists all their images
+    #[arg(long)]
+    skip_chart_check: bool,
     #[command(flatten)]
     executables: ExecutablesFlag,
     /// Sign the bundles with this key, as kk artifact sign does
@@ -93,6 +96,7 @@ pub fn run(args: Args) -> Result<(), JobError> {
         overwrite: args.yes,
         base: Vec::new(),
         cluster_file: None,
+        skip_chart_check: args.skip_chart_check,
         no_cache: false,
         sync: false,
         signing: args.sign_key.map(|key| Signing { key, passphrase: args.passphrase.source() }),

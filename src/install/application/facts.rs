@@ -23,8 +23,8 @@ pub struct ClusterState {
     pub cluster: ClusterFacts,
     /// `v1.34.3`
     pub kubernetes: String,
-    /// The number of nodes that are ready and take pods.
-    pub nodes: Option<usize>,
+    /// The nodes that are ready and not cordoned.
+    pub nodes: Option<Vec<Node>>,
     /// Names of the Helm releases in all namespaces.
     pub releases: Option<BTreeSet<String>>,
     /// Node ports, and the namespace and name of the Service that has each.
@@ -41,6 +41,13 @@ pub struct ClusterState {
     pub has_namespace: bool,
     /// Whether the namespace enforces the Pod Security level `restricted`.
     pub restricted: bool,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Node {
+    /// Only pods with a toleration run on it.
+    pub tainted: bool,
+    pub labels: BTreeMap<String, String>,
 }
 
 impl ClusterState {
@@ -66,7 +73,7 @@ impl ClusterState {
                 kubernetes: version.numbers(),
                 ingress_class: of("ingress").and_then(ingress_class),
             },
-            nodes: of("nodes").map(|lines| lines.lines().filter(|line| takes_pods(line)).count()),
+            nodes: of("nodes").map(|lines| lines.lines().filter_map(node).collect()),
             releases: of("releases").map(|lines| lines.lines().map(str::to_owned).collect()),
             ports,
             has_ingress: of("ingress").is_none_or(|lines| !lines.trim().is_empty()),
@@ -83,9 +90,12 @@ fn words<const N: usize>(line: &str) -> Option<[&str; N]> {
     line.split(' ').collect::<Vec<_>>().try_into().ok()
 }
 
-/// A line: name of a node, whether it is ready, and `true` where it takes no pods.
-fn takes_pods(line: &str) -> bool {
-    line.split(' ').nth(1) == Some("True") && !line.ends_with("true")
+/// A line: name, whether it is ready, whether it is cordoned, the effects of its taints, its labels as JSON.
+fn node(line: &str) -> Option<Node> {
+    let [_, ready, cordoned, effects, labels] = line.splitn(5, '|').collect::<Vec<_>>().try_into().ok()?;
+    let tainted = effects.split(' ').any(|effect| ["NoSchedule", "NoExecute"].contains(&effect));
+    (ready == "True" && cordoned != "true")
+        .then(|| Node { tainted, labels: serde_json::from_str(labels).unwrap_or_default() })
 }
 
 /// A line: name, whether volumes can grow, whether it is the default one.
@@ -133,7 +143,7 @@ mod tests {
     fn answer(hidden: &[&str]) -> String {
         let all = [
             ("version", r#"{"major":"1","minor":"34+","gitVersion":"v1.34.3"}"#),
-            ("nodes", "node1 True \nnode2 False \nnode3 True true\n"),
+            ("nodes", "node1|True||PreferNoSchedule|{\"zone\":\"a\"}\nnode2|False|||\nnode3|True|true||\n"),
             ("ingress", "haproxy \n"),
             ("storage", "fast true \nlocal-path  true\n"),
             ("claims", "data-db-0 fast 8Gi\n"),
@@ -148,7 +158,8 @@ mod tests {
     #[test]
     fn the_output_is_read() {
         let state = ClusterState::read(&answer(&[])).unwrap();
-        assert_eq!((state.nodes, state.cluster.kubernetes), (Some(1), (1, 34)));
+        let node = Node { tainted: false, labels: [("zone".into(), "a".into())].into() };
+        assert_eq!((state.nodes, state.cluster.kubernetes), (Some(vec![node]), (1, 34)));
         assert_eq!(state.storage_classes, Some([("fast".to_owned(), true), ("local-path".to_owned(), false)].into()));
         assert_eq!(state.claims["data-db-0"].size, "8Gi");
         assert_eq!(state.cluster.ingress_class.as_deref(), Some("haproxy"));

@@ -24,9 +24,9 @@ kk_ask_all() {
 }
 
 kk_ask version get --raw /version
-# Name, whether it is ready, whether it takes no pods.
+# Name, whether it is ready, whether it is cordoned, the effects of its taints, its labels.
 kk_ready='{.status.conditions[?(@.type=="Ready")].status}'
-kk_ask_all nodes get nodes -o "jsonpath={range .items[*]}{.metadata.name} $kk_ready {.spec.unschedulable}{\"\\n\"}{end}" || :
+kk_ask_all nodes get nodes -o "jsonpath={range .items[*]}{.metadata.name}|$kk_ready|{.spec.unschedulable}|{.spec.taints[*].effect}|{.metadata.labels}{\"\\n\"}{end}" || :
 kk_default='{.metadata.annotations.ingressclass\.kubernetes\.io/is-default-class}'
 kk_ask_all ingress get ingressclasses -o "jsonpath={range .items[*]}{.metadata.name} $kk_default{\"\\n\"}{end}" || :
 # Name, whether its volumes can grow, whether it is the default one.

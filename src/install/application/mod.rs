@@ -13,7 +13,7 @@ use crate::host::Step;
 use crate::host::part::{Directory, Part};
 
 pub use facts::{ClusterState, state_script};
-pub use needs::{troubles, unchecked};
+pub use needs::{doubts, fits, troubles};
 pub use version::{store_pod, version};
 pub use volumes::Resized;
 

@@ -5,7 +5,7 @@ use semver::{Version, VersionReq};
 use super::ClusterState;
 use super::volumes::Resized;
 use crate::application::fill::KnownSettings;
-use crate::application::{Service, VersionRecord};
+use crate::application::{Service, Spread, VersionRecord, invalid_values};
 
 /// Everything that is in the way, a sentence each. `name` is the application's at the site.
 pub fn troubles(
@@ -16,7 +16,8 @@ pub fn troubles(
     state: &ClusterState,
 ) -> Vec<String> {
     let spec = &record.application;
-    let mut troubles = Vec::new();
+    let invalid = invalid_values(spec, known).into_iter();
+    let mut troubles: Vec<String> = invalid.map(|problem| format!("{}: {}", problem.path, problem.message)).collect();
     let needs = &spec.needs;
     if !needs.kubernetes.is_empty() && !fits(&needs.kubernetes, &state.kubernetes) {
         troubles.push(format!("it needs Kubernetes {}, and the cluster has {}", needs.kubernetes, state.kubernetes));
@@ -26,7 +27,7 @@ pub fn troubles(
         troubles.push(format!("it needs the addon {addon}, which is not installed"));
     }
     let nodes = needs.hosts.unwrap_or_default() as usize;
-    if let Some(there) = state.nodes.filter(|there| *there < nodes) {
+    if let Some(there) = state.nodes.as_ref().map(Vec::len).filter(|there| *there < nodes) {
         troubles.push(format!("it needs {nodes} nodes that are ready and take pods, and the cluster has {there}"));
     }
     if let Some(runs) = previous {
@@ -35,7 +36,8 @@ pub fn troubles(
     let is_unknown = |class: &str| state.storage_classes.as_ref().is_some_and(|all| !all.contains_key(class));
     let wanted = spec.parts().filter(|(_, one)| known.is_wanted(&one.when));
     for (service, one) in wanted {
-        troubles.extend(entrance(name, service, one, known, state));
+        troubles.extend(network(name, service, one, known, state));
+        troubles.extend(placement(service, one, known, state));
         let class = one.data.as_ref().map(|data| known.plainly(&data.storage_class));
         match class.as_deref() {
             Some("") if !state.has_default_storage => {
@@ -53,29 +55,53 @@ pub fn troubles(
     troubles
 }
 
-/// Ports of nodes that others have, and addresses without an ingress controller.
-fn entrance(name: &str, service: &str, one: &Service, known: &KnownSettings, state: &ClusterState) -> Option<String> {
-    let port = known.plainly(&one.node_port);
-    let port = port.trim();
-    if !port.is_empty() {
-        let number = port.parse::<u16>().ok().filter(|port| (30000..=32767).contains(port));
-        let Some(number) = number else { return Some(format!("{service}: {port:?} is no port from 30000 to 32767")) };
-        let owner = state.ports.get(&number).filter(|(namespace, owner)| namespace != name || owner != service);
-        return owner.map(|(namespace, owner)| {
-            format!(
+/// Node ports that others have, and addresses without an ingress controller.
+fn network(name: &str, service: &str, one: &Service, known: &KnownSettings, state: &ClusterState) -> Vec<String> {
+    let mut troubles = Vec::new();
+    for port in one.all_ports() {
+        let number = known.word(&port.node_port).parse::<u16>().unwrap_or_default();
+        let is_own = |owner: &str| owner.strip_prefix(service).is_some_and(|rest| ["", "-nodes"].contains(&rest));
+        if let Some((namespace, owner)) =
+            state.ports.get(&number).filter(|(namespace, owner)| namespace != name || !is_own(owner))
+        {
+            troubles.push(format!(
                 "port {number} of the nodes, for {service}, belongs to the Service {owner} in the namespace {namespace}"
-            )
-        });
+            ));
+        }
     }
-    let address = known.plainly(&one.address);
-    (!address.trim().is_empty() && !state.has_ingress)
-        .then(|| format!("{service} has the address {address}, and the cluster has no ingress controller"))
+    troubles.extend(unserved(service, one, known, state).filter(|_| !has_fallback(one, known)));
+    troubles
 }
 
-/// What the account may not see and so is not checked, a sentence each.
-pub fn unchecked(record: &VersionRecord, state: &ClusterState) -> Vec<String> {
-    let needs = &record.application.needs;
-    let mut unchecked = Vec::new();
+fn unserved(service: &str, one: &Service, known: &KnownSettings, state: &ClusterState) -> Option<String> {
+    let address = one.all_ports().iter().map(|port| known.word(&port.address)).find(|address| !address.is_empty());
+    let address = address.filter(|_| !state.has_ingress)?;
+    Some(format!("{service} has the address {address}, and the cluster has no ingress controller"))
+}
+
+/// A single port with an address and a node port has always been deployed without an ingress controller.
+fn has_fallback(one: &Service, known: &KnownSettings) -> bool {
+    !known.word(&one.node_port).is_empty()
+}
+
+/// Whether enough nodes take the pods. A patch may let them run on tainted ones.
+fn placement(service: &str, one: &Service, known: &KnownSettings, state: &ClusterState) -> Option<String> {
+    let (labels, replicas) = (one.node_labels(known), one.replicas(known) as usize);
+    let needed = if one.spread == Some(Spread::SeparateHosts) { replicas } else { replicas.min(labels.len()).min(1) };
+    let nodes = state.nodes.as_ref()?.iter().filter(|node| !node.tainted || !one.patch.is_empty());
+    let found = nodes.filter(|node| labels.iter().all(|(key, value)| node.labels.get(key) == Some(value))).count();
+    let labels = labels.iter().map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join(", ");
+    (found < needed).then(|| match labels.is_empty() {
+        true => format!("{service} needs {needed} ready nodes, one for each pod, and the cluster has {found}"),
+        false => format!("{service} needs {needed} ready nodes with the labels {labels}, and the cluster has {found}"),
+    })
+}
+
+/// What is no reason to refuse, and what the account may not see, a sentence each.
+pub fn doubts(record: &VersionRecord, known: &KnownSettings, state: &ClusterState) -> Vec<String> {
+    let (spec, needs) = (&record.application, &record.application.needs);
+    let mut unchecked: Vec<String> =
+        spec.wanted(known).filter_map(|(service, one)| unserved(service, one, known, state)).collect();
     if let Some(nodes) = needs.hosts.filter(|_| state.nodes.is_none()) {
         unchecked.push(format!(
             "The application needs {nodes} nodes that are ready, and the account of the kubeconfig may not see nodes."
@@ -91,7 +117,7 @@ pub fn unchecked(record: &VersionRecord, state: &ClusterState) -> Vec<String> {
 }
 
 /// Whether a version of Kubernetes is among those that are needed. Providers append something to it.
-fn fits(needed: &str, version: &str) -> bool {
+pub fn fits(needed: &str, version: &str) -> bool {
     let plain = version.trim_start_matches('v').split(['-', '+']).next().unwrap_or_default();
     let (Ok(needed), Ok(version)) = (VersionReq::parse(needed), Version::parse(plain)) else { return true };
     needed.matches(&version)
@@ -139,11 +165,28 @@ mod tests {
         });
         assert_eq!(taken, "port 30080 of the nodes, for gateway, belongs to the Service site in the namespace web");
         assert!(told(|record, _| record.application.needs.addons.push("x".into())).contains("needs the addon x"));
+        let placed = |nodes: usize, zone: &str| {
+            told(|record, state| {
+                let gateway = record.application.services.get_mut("gateway").unwrap();
+                (gateway.spread, gateway.node_selector) =
+                    (Some(Spread::SeparateHosts), [("zone".into(), zone.into())].into());
+                state.nodes = Some(vec![
+                    super::super::facts::Node {
+                        tainted: false,
+                        labels: [("zone".into(), "a".into())].into()
+                    };
+                    nodes
+                ]);
+            })
+        };
+        assert_eq!(placed(2, "a"), "");
+        assert_eq!(placed(1, ""), "gateway needs 2 ready nodes, one for each pod, and the cluster has 1");
+        assert_eq!(placed(2, "b"), "gateway needs 2 ready nodes with the labels zone=b, and the cluster has 0");
         let unseen = told(|record, state| {
             record.application.needs =
                 ApplicationNeeds { addons: vec!["x".into()], hosts: Some(3), ..ApplicationNeeds::default() };
             (state.releases, state.nodes) = (None, None);
-            assert_eq!(unchecked(record, state).len(), 2);
+            assert_eq!(doubts(record, &sample::sample().known, state).len(), 2);
         });
         assert_eq!(unseen, "", "what nobody may see is no reason to refuse");
     }

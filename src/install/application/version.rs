@@ -4,7 +4,7 @@ use serde_json::json;
 
 use super::{of_chart, stores};
 use crate::application::fill::KnownSettings;
-use crate::application::{StoreBackup, VersionRecord};
+use crate::application::{Migrate, StoreBackup, VersionRecord};
 use crate::digest::Digest;
 use crate::ledger::{Dump, Version};
 
@@ -13,7 +13,8 @@ pub fn version(name: &str, record: VersionRecord) -> Version {
     let (spec, known) = (&record.application, record.known(name));
     let short = |value: serde_json::Value| Digest::of(value.to_string().as_bytes()).hex()[..16].to_owned();
     // The image is left out: its name differs between the registries of two sites.
-    let migration = spec.migrate.as_ref().map(|migrate| json!([migrate.image.rsplit('/').next(), migrate.run]));
+    let command = |migrate: &Migrate| [migrate.run.as_slice(), &migrate.args].concat();
+    let migration = spec.migrate.as_ref().map(|migrate| json!([migrate.image.rsplit('/').next(), command(migrate)]));
     let own = spec.stores.iter().filter(|(_, store)| known.is_wanted(&store.when));
     let charts = spec.charts.iter().filter(|chart| chart.store.is_some() && known.is_wanted(&chart.when));
     let engines = own.map(|(name, store)| (name.clone(), store.image.clone()));

@@ -167,6 +167,16 @@ impl Keys {
         leaf(store, "monitoring", &registry_ca, &request("monitoring", names, Usage::Server, YEARS_10), |_| false)
     }
 
+    /// The certificate for the addresses of an application, from the same CA. It is renewed in its last half year.
+    pub fn application(store: &dyn KeyStore, application: &str, names: Vec<String>) -> Result<Pair, CertError> {
+        // Apple's systems refuse a server certificate that is valid for more than 825 days.
+        let (ca, request) =
+            (authority(store, "registry-ca", "kk-registry-ca")?, request(application, names, Usage::Server, 820));
+        let soon = time::OffsetDateTime::now_utc().unix_timestamp() + YEAR / 2 * 86_400;
+        let expires = |certificate: &str| read_pem(certificate).map_or(true, |read| read.not_after < soon);
+        leaf(store, &format!("application-{application}"), &ca, &request, expires)
+    }
+
     /// The authority of Kubernetes and the operator's own pair alone; the pair is made anew as [`Keys::prepare`] does it.
     pub fn operators(store: &dyn KeyStore) -> Result<(Pair, Pair), CertError> {
         let kubernetes_ca = authority(store, "kubernetes-ca", "kubernetes-ca")?;

@@ -18,4 +18,4 @@ pub use keys::{KeyStore, Keys, Renew, ServiceAccount};
 pub use name::CertificateName;
 pub use read::{Certificate, UnreadableCertificate, fingerprints, read_der, read_pem};
 pub use rotation::{Authority, Pass, Rotation};
-pub use supplied::{Supplied, UnfitCertificate, names_all};
+pub use supplied::{Supplied, UnfitCertificate, check_without_ca, names_all};

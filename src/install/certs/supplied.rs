@@ -1,5 +1,6 @@
 //! A certificate that the cluster file brings for a service: whether its clients will accept it. Pure.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -64,7 +65,7 @@ impl Supplied {
         let Some((own, between)) = chain.split_first() else {
             return Err(UnfitCertificate::Certificate(TlsError::NoCertificate));
         };
-        self.check_key(own)?;
+        check_key(&self.pair, own)?;
         let mut roots = RootCertStore::empty();
         for (index, ca) in certificates(&self.ca).map_err(UnfitCertificate::Ca)?.into_iter().enumerate() {
             let damaged =
@@ -96,19 +97,43 @@ impl Supplied {
         let names = printable::value(&names_of(own).join(", "));
         Err(UnfitCertificate::Names { missing: missing.join(", "), names })
     }
+}
 
-    fn check_key(&self, own: &CertificateDer<'static>) -> Result<(), UnfitCertificate> {
-        let text = self.pair.key.expose_secret();
-        if text.contains("ENCRYPTED") {
-            return Err(UnfitCertificate::Passphrase);
-        }
-        let key = PrivateKeyDer::from_pem_slice(text.as_bytes()).map_err(|_| UnfitCertificate::Key)?;
-        let key = ring::default_provider().key_provider.load_private_key(key).map_err(|_| UnfitCertificate::Key)?;
-        // What else is wrong with the certificate, its clients say in other words.
-        match CertifiedKey::new(vec![own.clone()], key).keys_match() {
-            Err(rustls::Error::InconsistentKeys(InconsistentKeys::KeyMismatch)) => Err(UnfitCertificate::OtherKey),
-            _ => Ok(()),
-        }
+/// Checks a certificate whose CA only its clients know: its key, its time and its names. `now` is in seconds since 1970.
+pub fn check_without_ca(pair: &Pair, names: &BTreeSet<String>, now: i64) -> Result<(), UnfitCertificate> {
+    let chain = certificates(&pair.certificate).map_err(UnfitCertificate::Certificate)?;
+    let own = chain.first().ok_or(UnfitCertificate::Certificate(TlsError::NoCertificate))?;
+    check_key(pair, own)?;
+    let read = super::read_der(own).map_err(|error| UnfitCertificate::Refused(error.to_string()))?;
+    if read.not_after < now {
+        return Err(UnfitCertificate::Expired(quantity::moment(read.not_after)));
+    } else if read.not_before > now {
+        return Err(UnfitCertificate::NotYet(quantity::moment(read.not_before)));
+    }
+    let own = names_of(own);
+    let covers = |name: &str| {
+        let wildcard = name.split_once('.').map(|(_, domain)| format!("*.{domain}")).unwrap_or_default();
+        own.iter().any(|own| own.eq_ignore_ascii_case(name) || own.eq_ignore_ascii_case(&wildcard))
+    };
+    let missing = names.iter().map(String::as_str).filter(|name| !covers(name)).collect::<Vec<_>>().join(", ");
+    match (missing.is_empty(), own.is_empty()) {
+        (true, _) => Ok(()),
+        (false, true) => Err(UnfitCertificate::NoNames { missing }),
+        (false, false) => Err(UnfitCertificate::Names { missing, names: printable::value(&own.join(", ")) }),
+    }
+}
+
+fn check_key(pair: &Pair, own: &CertificateDer<'static>) -> Result<(), UnfitCertificate> {
+    let text = pair.key.expose_secret();
+    if text.contains("ENCRYPTED") {
+        return Err(UnfitCertificate::Passphrase);
+    }
+    let key = PrivateKeyDer::from_pem_slice(text.as_bytes()).map_err(|_| UnfitCertificate::Key)?;
+    let key = ring::default_provider().key_provider.load_private_key(key).map_err(|_| UnfitCertificate::Key)?;
+    // What else is wrong with the certificate, its clients say in other words.
+    match CertifiedKey::new(vec![own.clone()], key).keys_match() {
+        Err(rustls::Error::InconsistentKeys(InconsistentKeys::KeyMismatch)) => Err(UnfitCertificate::OtherKey),
+        _ => Ok(()),
     }
 }
 
@@ -147,6 +172,24 @@ mod tests {
 
     use super::super::issue::{CertificateRequest, Usage, authority, leaf};
     use super::*;
+
+    #[test]
+    fn a_wildcard_covers_one_label_and_the_key_must_match() {
+        use super::super::{CertificateRequest, Usage, authority, leaf};
+        let names = vec!["*.example.com".to_owned()];
+        let request =
+            CertificateRequest { common_name: "shop".into(), organization: None, names, usage: Usage::Server, days: 1 };
+        let ca = authority("site").unwrap();
+        let (pair, now) = (leaf(&ca, &request).unwrap(), time::OffsetDateTime::now_utc().unix_timestamp());
+        let check = |pair: &Pair, name: &str, now| check_without_ca(pair, &[name.to_owned()].into(), now);
+        check(&pair, "api.example.com", now).unwrap();
+        assert!(matches!(check(&pair, "a.api.example.com", now), Err(UnfitCertificate::Names { .. })));
+        assert!(matches!(check(&pair, "api.example.com", now + 2 * 86_400), Err(UnfitCertificate::Expired(_))));
+        assert!(matches!(
+            check(&Pair { key: ca.key, ..pair }, "api.example.com", now),
+            Err(UnfitCertificate::OtherKey)
+        ));
+    }
 
     const DAY: u64 = 86_400;
 

@@ -74,7 +74,7 @@ pub fn install_part(release: &Release, exists: bool, wait: bool) -> String {
 
 /// A script that runs `command` for a release, after marking its Namespaces and CRDs to be kept. `command` is text of the shell.
 pub fn run_helm(tools: &Tools, namespace: &str, name: &str, command: &str) -> String {
-    let own = [("name", name), ("namespace", namespace), ("chart", ""), ("values", "")];
+    let own = [("name", name), ("namespace", namespace), ("chart", ""), ("values", ""), ("flags", "")];
     let values = shell::values(&[own.as_slice(), &tools.values()].concat());
     let keep = "kk_keep \"$kk_namespace\" \"$kk_name\" || exit 1\n";
     [&values, &tools.functions(), include_str!("unpack.sh"), super::HOLDERS, keep, command].concat()
@@ -84,8 +84,13 @@ pub fn run_helm(tools: &Tools, namespace: &str, name: &str, command: &str) -> St
 fn looking(release: &Release, script: &str) -> String {
     let encoded: Vec<String> = release.values.iter().map(|text| BASE64.encode(text.expose_secret())).collect();
     let (chart, encoded) = (BASE64.encode(&release.chart), encoded.join(" "));
-    let own: [(&str, &str); 4] =
-        [("name", &release.name), ("namespace", &release.namespace), ("chart", &chart), ("values", &encoded)];
+    let own: [(&str, &str); 5] = [
+        ("flags", release.flags()),
+        ("name", &release.name),
+        ("namespace", &release.namespace),
+        ("chart", &chart),
+        ("values", &encoded),
+    ];
     let values = shell::values(&[own.as_slice(), &release.tools.values()].concat());
     format!("{values}{}{}{script}", release.tools.functions(), include_str!("unpack.sh"))
 }

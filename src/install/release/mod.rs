@@ -15,6 +15,7 @@ use secrecy::{ExposeSecret, SecretString};
 
 use super::scripts::PreparedScript;
 use super::{Inputs, InstallError, shell};
+use crate::chart::schema;
 use crate::cluster::Host;
 use crate::digest::Digest;
 use crate::host::part::{Archive, Content, Directory, File, Part};
@@ -84,6 +85,11 @@ impl Release {
         let mut made_from = format!("{} {} {}", BASE64.encode(&self.chart), self.namespace, self.wait);
         made_from.extend(self.values.iter().map(ExposeSecret::expose_secret));
         Digest::of(made_from.as_bytes()).hex()
+    }
+
+    /// What Helm needs besides the values.
+    fn flags(&self) -> &'static str {
+        if schema::remote_reference(&self.chart).is_some() { schema::SKIP } else { "" }
     }
 }
 
@@ -185,11 +191,12 @@ fn released(release: &Release) -> Step {
     for (index, text) in release.values.iter().enumerate() {
         parts.push(file(&format!("values-{index}.yaml"), Content::Secret(text.clone()), 0o600));
     }
-    let digest = release.digest();
+    let (digest, flags) = (release.digest(), release.flags());
     let [timeout, pause] = [release.timeout, release.pause].map(|time| time.as_secs().to_string());
     let tries = release.tries.max(1).to_string();
     let script = |call: &str| {
-        let own: [(&str, &str); 8] = [
+        let own: [(&str, &str); 9] = [
+            ("flags", flags),
             ("name", &release.name),
             ("namespace", &release.namespace),
             ("folder", &folder),

@@ -1,6 +1,6 @@
 # A release of Helm. Set before: kk_name, kk_namespace, kk_folder (with chart.base64 and the files of values, values-0.yaml and so on),
 # kk_digest (of all that it is made from), kk_program (Helm), kk_kubeconfig, kk_wait (yes, or nothing), kk_timeout (seconds), kk_tries, kk_pause
-# (seconds between them).
+# (seconds between them), kk_flags (one for Helm, or nothing).
 # shellcheck disable=SC2154
 
 # Helm keeps files for later in the user's folder.
@@ -34,7 +34,7 @@ kk_heal() {
 }
 
 kk_upgrade() {
-  set --
+  set -- ${kk_flags:+"$kk_flags"}
   for kk_values in "$kk_folder"/values-*.yaml; do
     [ ! -e "$kk_values" ] || set -- "$@" --values "$kk_values"
   done

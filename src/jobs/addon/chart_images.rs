@@ -9,7 +9,7 @@ use super::addon_files::{AddonFiles, ChartArchive, Manifests, OpenEntry, Values}
 use super::named_images::NamedImages;
 use crate::bundle::Inventory;
 use crate::chart::images::{self, FoundImages};
-use crate::chart::{ChartContents, Helm, HelmError, RenderOptions, values};
+use crate::chart::{ChartContents, Helm, HelmError, RenderOptions, schema, values};
 use crate::cluster::{Addon, Cluster};
 use crate::event::{Event, Events};
 use crate::host::local::own_arch;
@@ -192,6 +192,23 @@ impl<'a> Renderer<'a> {
         Ok(reason)
     }
 
+    /// The archive of a chart that the bundle has.
+    pub fn carried_chart(&self, name: &str) -> Result<Vec<u8>, JobError> {
+        let chart = self.inventory.charts.iter().find(|chart| chart.name == name);
+        self.files.entry(chart.map_or("", |chart| &chart.entry.path))
+    }
+
+    /// A release of a chart, with one text of values.
+    pub async fn with_values(
+        &mut self,
+        chart: &[u8],
+        release: &str,
+        namespace: &str,
+        values: String,
+    ) -> Result<Rendered, JobError> {
+        self.render(chart, release, namespace, Values { files: vec![values], ..Values::default() }).await
+    }
+
     async fn render(
         &mut self,
         chart: &[u8],
@@ -211,6 +228,13 @@ impl<'a> Renderer<'a> {
             kubernetes: &self.cluster.spec.kubernetes.version,
             ..RenderOptions::default()
         };
+        if let Some(address) = schema::remote_reference(chart) {
+            let message = format!(
+                "The values of {name} are not validated: its schema refers to {address}, which a site cannot reach."
+            );
+            self.found.warnings.insert(message);
+            release.skip_schema = true;
+        }
         for (index, text) in values.files.iter().enumerate() {
             release.values.push(helm.keep(&format!("values-{index}.yaml"), text.as_bytes()).map_err(failed)?);
         }
@@ -286,7 +310,8 @@ impl<'a> Renderer<'a> {
         }
     }
 
-    fn guess(&mut self, because: &str, chart: &[u8], name: &str) -> Result<(), JobError> {
+    /// Searches the default values of a chart that is not rendered.
+    pub fn guess(&mut self, because: &str, chart: &[u8], name: &str) -> Result<(), JobError> {
         let wrong = |error| JobError::new(Kind::Bundle, format!("{name} is not a chart")).because(error);
         self.found.add(because, values::images(&ChartContents::read(chart).map_err(wrong)?));
         Ok(())
@@ -316,7 +341,7 @@ impl<'a> Renderer<'a> {
 }
 
 /// What came of a rendering.
-enum Rendered {
+pub enum Rendered {
     /// YAML documents.
     Objects(String),
     Not(String),

@@ -4,24 +4,26 @@ use std::collections::BTreeMap;
 use std::io::Read;
 use std::sync::Arc;
 
-use crate::application::{self, ApplicationSpec, PLACE};
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD as BASE64;
+use serde::{Deserialize, Serialize};
+
+use crate::application::{self, ApplicationSpec, LARGEST_FILE, PLACE, binary};
 use crate::bundle::{Bundle, Verified};
 use crate::chart::archive::LARGEST;
 use crate::disk;
 use crate::jobs::{JobError, Kind, files};
 use crate::yaml::{self, LoadError};
 
-/// A text file of the vendor's has at most so many bytes: it goes into an object of Kubernetes, which has less than 1 MiB.
-const LARGEST_TEXT: u64 = 1 << 20;
-
 /// An application with its files, as a bundle has it.
+#[derive(Default, Serialize, Deserialize)]
 pub struct Bundled {
     pub name: String,
     pub spec: ApplicationSpec,
-    /// Texts of the vendor's files, by their paths beside the Application.
+    /// The vendor's files, by their paths beside the Application; see [`binary`].
     pub texts: BTreeMap<String, String>,
-    /// Archives of its charts, by name.
-    pub charts: BTreeMap<String, Vec<u8>>,
+    /// Archives of its charts in base64, by name.
+    pub charts: BTreeMap<String, String>,
 }
 
 impl Bundled {
@@ -39,21 +41,22 @@ impl Bundled {
                 "kk create cluster and kk upgrade install what it has; kk artifact export -m APPLICATION packs one",
             ));
         };
-        let text = read(bundle, path, LARGEST_TEXT)?;
+        let text = read(bundle, path, LARGEST_FILE)?;
         let faulty = |diagnostics| files::faulty(LoadError::Faulty { path: path.into(), diagnostics });
         let file = application::read(&yaml::parse(path, text.as_bytes()).map_err(faulty)?).map_err(faulty)?;
         let name = file.metadata.name;
         let mut texts = BTreeMap::new();
         for source in file.spec.texts() {
             let place = format!("files/{}", application::place(&name, source));
-            texts.insert(source.to_owned(), read(bundle, &place, LARGEST_TEXT)?);
+            texts.insert(source.to_owned(), binary::text_of(bytes(bundle, &place, LARGEST_FILE)?));
         }
         let mut charts = BTreeMap::new();
         for chart in &file.spec.charts {
             let one = inventory.charts.iter().find(|one| one.name == chart.name && one.version == chart.version);
             let lacks =
                 || JobError::new(Kind::Bundle, format!("the bundle lacks the chart {} {}", chart.name, chart.version));
-            charts.insert(chart.name.clone(), bytes(bundle, &one.ok_or_else(lacks)?.entry.path, LARGEST)?);
+            charts
+                .insert(chart.name.clone(), BASE64.encode(bytes(bundle, &one.ok_or_else(lacks)?.entry.path, LARGEST)?));
         }
         Ok(Self { name, spec: file.spec.for_sites(), texts, charts })
     }

@@ -8,11 +8,10 @@ use super::reached::demand;
 use super::{refuse_name, settings};
 use crate::application::Setting;
 use crate::application::answers::{self, default_of, must_be_answered, unfit};
-use crate::disk::FileAccess;
 use crate::event::{Event, Events};
 use crate::jobs::bundle::open_bundle;
 use crate::jobs::other_cluster::WhichCluster;
-use crate::jobs::{JobError, Kind, files};
+use crate::jobs::{JobError, Kind};
 use crate::language;
 use crate::say;
 
@@ -51,8 +50,8 @@ pub async fn run(options: &AppConfigOptions, events: &Events) -> Result<AppConfi
     let name = options.name.clone().unwrap_or_else(|| bundled.name.clone());
     refuse_name(&name)?;
     let path = options.settings.clone().unwrap_or_else(|| settings::place(&cluster, &name));
-    let all = &bundled.spec.settings;
-    let (given, text) = (settings::given(&path, all)?, settings::text(&path)?);
+    let (all, text) = (&bundled.spec.site_settings(), settings::text(&path)?);
+    let given = settings::given(&path, text.as_deref(), all)?;
     settings::unasked(&path, &given, all).into_iter().for_each(|message| events.emit(Event::Warning { message }));
     let has_line =
         |one: &&Setting| text.iter().any(|text| text.lines().any(|line| line.starts_with(&format!("#{}:", one.name))));
@@ -77,7 +76,7 @@ pub async fn run(options: &AppConfigOptions, events: &Events) -> Result<AppConfi
             .map(|line| format!("{line}\n"))
             .collect();
         let whole = before + &answers::lines(&new, &answered);
-        files::write_whole(&path, whole.as_bytes(), FileAccess::Private)?;
+        settings::write(&path, &whole)?;
     }
     Ok(AppConfigOutcome { path, new: new.len(), unanswered })
 }

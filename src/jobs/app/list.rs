@@ -5,10 +5,11 @@ use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
 
 use super::reached::{Api, Seen};
-use super::{AppLookOptions, is_name};
+use super::{AppLookOptions, certificate, is_name};
+use crate::cluster::Cluster;
 use crate::install::application::{self, schedule};
 use crate::jobs::JobError;
-use crate::kube::{ArchiveLog, Snapshot, WorkloadPods};
+use crate::kube::{Application, ArchiveLog, Snapshot, WorkloadPods};
 use crate::ledger::{Ledger, Pending};
 use crate::plan::status::StatusLine;
 use crate::{event, printable, quantity};
@@ -30,6 +31,8 @@ pub struct AppRow {
     pub last_backup: Option<String>,
     /// Why its scheduled backups need attention.
     pub backup_problem: Option<String>,
+    /// Why the certificate of its addresses needs attention.
+    pub certificate_problem: Option<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -54,23 +57,12 @@ pub async fn run(options: &AppLookOptions) -> Result<Vec<AppRow>, JobError> {
 /// The applications of a cluster that one is connected to.
 pub async fn of(api: Api<'_>) -> Result<Vec<AppRow>, JobError> {
     let namespaces = api.ask("default", async |kubectl| kubectl.run(&application::all(&kubectl.tools)).await).await?;
-    let backups = &api.cluster.spec.backups;
-    let (now, wanted) =
-        (OffsetDateTime::now_utc().unix_timestamp(), backups.is_set() && schedule::period(backups).is_some());
     let mut rows = Vec::new();
     // A name goes into the next command, and the cluster's answers are not trusted.
     for name in namespaces.lines().filter(|name| is_name(name)) {
         let (application, ledger) = api.load(name, &event::silent()).await?;
-        let (ledger, snapshot) = (ledger.unwrap_or_default(), Snapshot::take(&application.kubectl).await?);
-        let log = &application.stored.archives;
-        rows.push(AppRow {
-            last_backup: log.entries.last().map(|entry| timestamp(entry.taken)),
-            backup_problem: ledger
-                .running()
-                .filter(|_| !ledger.volumes.is_empty())
-                .and_then(|_| backup_problem(log, wanted, now)),
-            ..row(name, &ledger, &snapshot)
-        });
+        let snapshot = Snapshot::take(&application.kubectl).await?;
+        rows.push(row(api.cluster, &application, &ledger.unwrap_or_default(), &snapshot).await?);
     }
     Ok(rows)
 }
@@ -80,7 +72,13 @@ pub(super) fn timestamp(seconds: i64) -> String {
     OffsetDateTime::from_unix_timestamp(seconds).ok().and_then(|time| time.format(&Rfc3339).ok()).unwrap_or_default()
 }
 
-fn row(name: &str, ledger: &Ledger, snapshot: &Snapshot) -> AppRow {
+pub(super) async fn row(
+    cluster: &Cluster,
+    application: &Application,
+    ledger: &Ledger,
+    snapshot: &Snapshot,
+) -> Result<AppRow, JobError> {
+    let (name, now) = (application.name(), OffsetDateTime::now_utc().unix_timestamp());
     let (running, services) = (ledger.running(), snapshot.workload_pods(name, ledger));
     let state = match &ledger.pending {
         Some(Pending::Rollback | Pending::Restore { .. }) => AppState::GoingBack,
@@ -89,24 +87,42 @@ fn row(name: &str, ledger: &Ledger, snapshot: &Snapshot) -> AppRow {
         None if services.iter().all(|one| one.ready >= one.wanted) => AppState::Healthy,
         None | Some(Pending::Backup) => AppState::NotReady,
     };
-    let mut addresses = Vec::new();
-    if let Some(record) = running.map(|running| &running.version.record) {
-        let known = record.known(name);
-        for service in record.application.services.values().filter(|one| known.is_wanted(&one.when)) {
-            let (address, port) = (known.plainly(&service.address), known.plainly(&service.node_port));
-            addresses.extend((!address.is_empty()).then(|| printable::value(&address)));
-            addresses.extend((!port.is_empty()).then(|| format!(":{}", printable::value(&port))));
-        }
-    }
-    AppRow {
+    let certificate_problem = match running.is_some_and(|one| !one.version.record.secured_addresses(name).is_empty()) {
+        true => certificate::problem(name, application.certificate().await?.as_deref(), now),
+        false => None,
+    };
+    let (log, backups) = (&application.stored.archives, &cluster.spec.backups);
+    let scheduled = backups.is_set() && schedule::period(backups).is_some();
+    Ok(AppRow {
         name: name.to_owned(),
         version: running.map(|running| printable::value(running.version.name())),
         since: running.and_then(|running| running.since).map(timestamp),
         state,
-        addresses,
+        addresses: application.addresses(ledger).await?,
         services,
-        last_backup: None,
-        backup_problem: None,
+        last_backup: log.entries.last().map(|entry| timestamp(entry.taken)),
+        backup_problem: running
+            .filter(|_| !ledger.volumes.is_empty())
+            .and_then(|_| backup_problem(log, scheduled, now)),
+        certificate_problem,
+    })
+}
+
+impl AppRow {
+    /// What needs attention.
+    pub(super) fn problems(&self) -> Vec<String> {
+        let waiting = self.services.iter().filter(|one| one.ready < one.wanted);
+        let waiting =
+            waiting.map(|one| format!("{} {}/{}", one.name, one.ready, one.wanted)).collect::<Vec<_>>().join(", ");
+        let name = &self.name;
+        let state = match self.state {
+            AppState::Healthy | AppState::Removed => None,
+            AppState::NotReady => Some(format!("pods are not ready: {waiting}")),
+            AppState::Changing | AppState::GoingBack => {
+                Some(format!("a change has not finished: see kk app history {name}"))
+            }
+        };
+        [state, self.backup_problem.clone(), self.certificate_problem.clone()].into_iter().flatten().collect()
     }
 }
 
@@ -139,16 +155,8 @@ pub async fn status(api: Api<'_>) -> Vec<StatusLine> {
     let mut lines = Vec::new();
     for row in rows.iter().filter(|row| row.state != AppState::Removed) {
         let (name, version) = (&row.name, row.version.as_deref().unwrap_or("-"));
-        let waiting = row.services.iter().filter(|one| one.ready < one.wanted);
-        let waiting =
-            waiting.map(|one| format!("{} {}/{}", one.name, one.ready, one.wanted)).collect::<Vec<_>>().join(", ");
-        let detail = match row.state {
-            AppState::Healthy | AppState::Removed => format!("version {version} is ready"),
-            AppState::NotReady => format!("pods are not ready: {waiting}"),
-            AppState::Changing | AppState::GoingBack => format!("a change has not finished: see kk app history {name}"),
-        };
-        lines.push(line(name, row.state == AppState::Healthy, detail));
-        lines.extend(row.backup_problem.clone().map(|problem| line(name, false, problem)));
+        lines.extend((row.state == AppState::Healthy).then(|| line(name, true, format!("version {version} is ready"))));
+        lines.extend(row.problems().into_iter().map(|problem| line(name, false, problem)));
     }
     lines
 }

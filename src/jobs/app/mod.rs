@@ -4,28 +4,36 @@ mod approval;
 pub mod backup;
 pub mod backups;
 mod bundled;
+mod certificate;
 mod change;
 mod charts;
 pub mod config;
 pub mod deploy;
+mod deployment;
 mod destination;
 pub mod history;
 pub mod list;
+pub mod logs;
 mod prepared;
 pub(super) mod reached;
 pub mod registry;
 pub mod remove;
+pub mod restart;
 pub mod restore;
 pub mod rollback;
 mod schedule;
+pub mod set;
 mod settings;
+mod source;
+pub mod status;
 mod summary;
 
 use super::other_cluster::WhichCluster;
 use super::site::{ChangeOptions, ConnectOptions};
 use super::{JobError, Kind};
 use crate::cluster::names;
-use crate::ledger::Failure;
+use crate::ledger::{Failure, Role};
+use crate::printable;
 use crate::run::RunSummary;
 
 /// The longest name of an application: those of its releases begin with it.
@@ -70,6 +78,20 @@ pub(super) fn refuse_name(name: &str) -> Result<(), JobError> {
     }
     let hint = format!("lower-case letters, digits and \"-\", at most {LONGEST_NAME} of them");
     Err(JobError::new(Kind::Usage, format!("{name:?} cannot be the name of an application")).hint(hint))
+}
+
+/// The services that were named, or all that are known.
+fn chosen(application: &str, named: &[String], known: &[(&str, Role)]) -> Result<Vec<String>, JobError> {
+    let known: Vec<String> = known.iter().map(|(name, _)| printable::value(name)).collect();
+    if known.is_empty() {
+        return Err(JobError::new(Kind::Usage, format!("{application} has no running services")));
+    }
+    match named.iter().find(|name| !known.contains(name)) {
+        Some(name) => {
+            Err(JobError::new(Kind::Usage, format!("{application} has no service {name:?}, only {}", known.join(", "))))
+        }
+        None => Ok(if named.is_empty() { known } else { named.to_vec() }),
+    }
 }
 
 pub(super) fn not_there(name: &str) -> JobError {

@@ -4,19 +4,23 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD as BASE64;
 use secrecy::{ExposeSecret, SecretString};
 use serde_json::{Value, json};
 
 use super::bundled::Bundled;
+use super::source::Source;
 use crate::application::answers::Answers;
-use crate::application::fill::{KnownSettings, REGISTRY, SECRETS};
+use crate::application::fill::KnownSettings;
 use crate::application::objects::{ApplicationObjects, has_secret, secret_item};
 use crate::application::{VersionRecord, duration};
+use crate::digest::Digest;
 use crate::install::application::{self, ClusterState, of_chart, stores};
 use crate::install::release::{Release, Tools, packed_objects};
 use crate::jobs::JobError;
 use crate::jobs::site::password;
-use crate::kube::{Delivery, Secrets};
+use crate::kube::{Delivery, PULL_SECRET, Secrets};
 use crate::ledger::{BundleId, Ledger, ReleaseDigest, Version};
 
 type Values = BTreeMap<String, SecretString>;
@@ -26,8 +30,6 @@ type Values = BTreeMap<String, SecretString>;
 pub struct Place<'a> {
     pub name: &'a str,
     pub tools: &'a Tools,
-    /// The prefix of images in the values of charts.
-    pub registry: &'a str,
     pub state: &'a ClusterState,
     pub secrets: &'a Secrets,
     pub ledger: &'a Ledger,
@@ -40,15 +42,18 @@ pub struct PreparedVersion {
 
 impl PreparedVersion {
     pub fn of(
-        bundled: &Bundled,
+        source: &Source,
         bundle: Option<BundleId>,
         answers: &Answers,
         place: Place<'_>,
     ) -> Result<Self, JobError> {
+        let bundled = &source.bundled;
         let (name, spec, mut known) = (place.name, &bundled.spec, answers.known(place.name));
         let mut delivery = Delivery {
             kubernetes: place.state.kubernetes.clone(),
             cluster: place.state.cluster.clone(),
+            has_pull_secret: source.has_pull_secret,
+            lacks_ingress: !place.state.has_ingress,
             ..Delivery::default()
         };
         let values = secret_values(answers, place)?;
@@ -57,20 +62,20 @@ impl PreparedVersion {
         let secret_files =
             if hidden.is_empty() { String::new() } else { delivery.add_secret(name, "files", hidden, place.secrets) };
         let oldest = |setting: &str| Some((setting.to_owned(), delivery.values.oldest_like(name, &secret, setting)?));
+        // Pods of an application that an earlier release deployed stay as they are, unless the namespace demands it.
+        let restricted =
+            place.state.restricted || place.ledger.versions().next().is_none_or(|last| last.record.restricted);
         let record = VersionRecord {
             product: bundled.name.clone(),
             application: spec.clone(),
             answers: answers.plain.clone(),
             store_secrets: spec.secrets_of_stores(&known).into_iter().filter_map(oldest).collect(),
-            // Pods of an application that an earlier release deployed stay as they are, unless the namespace demands it.
-            restricted: place.state.restricted
-                || place.ledger.versions().next().is_none_or(|last| last.record.restricted),
+            restricted,
+            non_root: source.non_root.iter().filter(|_| restricted).cloned().collect(),
             secret,
             secret_files,
         };
-        known
-            .plain
-            .extend([(SECRETS.to_owned(), record.secret.clone()), (REGISTRY.to_owned(), place.registry.to_owned())]);
+        known.add_for_charts(&record.secret, &source.registry, if source.has_pull_secret { PULL_SECRET } else { "" });
 
         let objects = ApplicationObjects {
             name,
@@ -105,7 +110,7 @@ impl PreparedVersion {
             store_releases.push(add(stores(name), packed(&stores(name), "", &of_stores)?, None));
         }
         for chart in spec.charts.iter().filter(|chart| known.is_wanted(&chart.when)) {
-            let archive = bundled.charts.get(&chart.name).cloned().unwrap_or_default();
+            let archive = bundled.charts.get(&chart.name).and_then(|text| BASE64.decode(text).ok()).unwrap_or_default();
             let release = add(
                 of_chart(name, &chart.name),
                 archive,
@@ -120,7 +125,10 @@ impl PreparedVersion {
             Some(json!({ "kk": record }).to_string()),
         ));
         delivery.objects = [of_stores, of_services].concat();
-        let version = Version { bundle, stores: store_releases, services, ..application::version(name, record) };
+        let digests =
+            bundled.texts.iter().map(|(path, text)| (path.clone(), Digest::of(text.as_bytes()).hex()[..16].to_owned()));
+        let files = digests.collect();
+        let version = Version { bundle, stores: store_releases, services, files, ..application::version(name, record) };
         Ok(Self { version: Arc::new(version), delivery })
     }
 }
@@ -171,8 +179,9 @@ mod tests {
         let answers = answers::complete(&bundled.spec.settings, &given, |_| Ok::<_, ()>(String::new())).unwrap();
         let (tools, state, ledger) =
             (Tools::on_control_plane(HelmHome::Applications), ClusterState::default(), Ledger::default());
-        let place = Place { name: "shop", tools: &tools, registry: "", state: &state, secrets, ledger: &ledger };
-        PreparedVersion::of(&bundled, None, &answers, place).unwrap()
+        let place = Place { name: "shop", tools: &tools, state: &state, secrets, ledger: &ledger };
+        let source = Source { bundled, registry: String::new(), has_pull_secret: false, non_root: Default::default() };
+        PreparedVersion::of(&source, None, &answers, place).unwrap()
     }
 
     #[test]

@@ -1,14 +1,16 @@
 //! The file in which a site answers the questions of an application: `shop.settings.yaml` beside the cluster file.
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use secrecy::ExposeSecret;
 
-use crate::application::Setting;
-use crate::application::answers::{self, Answers, GivenAnswer, GivenAnswers};
+use super::certificate::CertificateFiles;
+use crate::application::answers::{self, Answers, CERTIFICATE, FromFile, GivenAnswer, GivenAnswers, unfit};
+use crate::application::{ApplicationSpec, Setting, binary};
 use crate::backup::archive::Header;
 use crate::cluster::Cluster;
-use crate::disk::{self, DocumentKind};
+use crate::disk::{self, DocumentKind, FileAccess};
 use crate::event::{Event, Events};
 use crate::jobs::{JobError, Kind, files};
 use crate::yaml::{LoadError, nearest};
@@ -27,11 +29,44 @@ pub fn text(path: &Path) -> Result<Option<String>, JobError> {
     }
 }
 
-/// The answers that the file gives; none where there is no file.
-pub fn given(path: &Path, settings: &[Setting]) -> Result<GivenAnswers, JobError> {
-    let Some(text) = text(path)? else { return Ok(GivenAnswers::new()) };
-    answers::parse(&path.display().to_string(), &text, settings)
+/// The answers in the text of the file; none where there is no file.
+pub fn given(path: &Path, text: Option<&str>, settings: &[Setting]) -> Result<GivenAnswers, JobError> {
+    answers::parse(&path.display().to_string(), text.unwrap_or_default(), settings)
         .map_err(|diagnostics| files::faulty(LoadError::Faulty { path: path.to_owned(), diagnostics }))
+}
+
+pub fn write(path: &Path, text: &str) -> Result<(), JobError> {
+    files::write_whole(path, text.as_bytes(), FileAccess::Private)
+}
+
+/// The text of the file with these values from the command line.
+pub fn with_values(
+    path: &Path,
+    spec: &ApplicationSpec,
+    values: &BTreeMap<String, String>,
+) -> Result<Option<String>, JobError> {
+    let (mut text, settings) = (text(path)?, spec.site_settings());
+    for (name, value) in values {
+        let usage = |message: String| JobError::new(Kind::Usage, message);
+        let known = || settings.iter().map(|setting| setting.name.as_str()).collect::<Vec<_>>().join(", ");
+        let setting = settings.iter().find(|setting| setting.name == *name);
+        let setting =
+            setting.ok_or_else(|| usage(format!("the application has no setting {name:?}, only {}", known())))?;
+        let value = if setting.secret || setting.file {
+            let file = value
+                .strip_prefix('@')
+                .ok_or_else(|| usage(format!("write {name}=@FILE: its value is read from a file")))?;
+            std::path::absolute(file)
+                .map_err(|error| usage(format!("{file} cannot be read")).because(error))?
+                .display()
+                .to_string()
+        } else {
+            unfit(setting, value)
+                .map_or(Ok(value.clone()), |reason| Err(usage(format!("the answer to {name} {reason}"))))?
+        };
+        text = Some(answers::replace(text.as_deref().unwrap_or_default(), setting, &value));
+    }
+    Ok(text)
 }
 
 /// Answers to questions that the application does not ask: of an earlier version, or misspelt.
@@ -45,29 +80,52 @@ pub fn unasked(path: &Path, given: &GivenAnswers, settings: &[Setting]) -> Vec<S
     told.collect()
 }
 
-/// All answers, with those that files have. A `backup` answers what the file does not.
+/// What answers a question that the file does not.
+#[derive(Clone, Copy)]
+pub enum Fallback<'a> {
+    Defaults,
+    Backup(&'a Header),
+    /// The answers of the version that runs.
+    Running(&'a BTreeMap<String, String>),
+}
+
+/// What a site has decided.
+pub struct SiteSettings {
+    pub answers: Answers,
+    /// `None`: one from kk's CA.
+    pub certificate: Option<CertificateFiles>,
+}
+
+/// All answers, from the text of the file at `path` and from the files that it names.
 ///
 /// # Errors
 /// A question has no answer yet, or a file cannot be read.
 pub fn complete(
     path: &Path,
-    settings: &[Setting],
-    backup: Option<&Header>,
+    text: Option<&str>,
+    spec: &ApplicationSpec,
+    fallback: Fallback<'_>,
     events: &Events,
-) -> Result<Answers, JobError> {
-    let mut given = given(path, settings)?;
-    unasked(path, &given, settings).into_iter().for_each(|message| events.emit(Event::Warning { message }));
+) -> Result<SiteSettings, JobError> {
+    let (settings, all) = (&spec.settings, spec.site_settings());
+    let mut given = given(path, text, &all)?;
+    unasked(path, &given, &all).into_iter().for_each(|message| events.emit(Event::Warning { message }));
     for setting in settings {
-        let plain = backup.and_then(|backup| backup.answers.get(&setting.name)).filter(|_| !setting.secret).cloned();
-        let secret = backup.and_then(|backup| backup.secrets.get(&setting.name)).filter(|_| setting.secret);
-        let saved = plain
-            .filter(|text| answers::unfit(setting, text).is_none())
-            .or(secret.map(|secret| secret.0.expose_secret().to_owned()));
-        if let Some(saved) = saved {
-            given.entry(setting.name.clone()).or_insert(GivenAnswer::Text(saved));
+        let saved = match fallback {
+            Fallback::Defaults => None,
+            Fallback::Backup(backup) if setting.secret => {
+                backup.secrets.get(&setting.name).map(|secret| secret.0.expose_secret())
+            }
+            Fallback::Backup(backup) => backup.answers.get(&setting.name).map(String::as_str),
+            Fallback::Running(answers) => answers.get(&setting.name).map(String::as_str),
+        };
+        if let Some(saved) = saved.filter(|text| setting.secret || unfit(setting, text).is_none()) {
+            given.entry(setting.name.clone()).or_insert(GivenAnswer::Text(saved.to_owned()));
         }
     }
-    let unanswered = answers::unanswered(settings, &given);
+    let mut unanswered = answers::unanswered(settings, &given);
+    // The cluster has the secret files of the running version.
+    unanswered.retain(|setting| !(setting.secret && matches!(fallback, Fallback::Running(_))));
     if !unanswered.is_empty() {
         let questions = unanswered.iter().map(|one| format!("{}: {}", one.name, answers::question(one)));
         let message =
@@ -76,11 +134,26 @@ pub fn complete(
             .details(questions)
             .hint("kk app config asks these questions, and writes the file"));
     }
-    let folder = path.parent().unwrap_or(Path::new(""));
+    let directory = path.parent().unwrap_or(Path::new(""));
     let open = |file: &str| {
-        let path = folder.join(file);
-        disk::read_text(&path, DocumentKind::Password)
-            .map_err(|error| JobError::new(Kind::File, format!("{} cannot be read", path.display())).because(error))
+        let path = directory.join(file);
+        let is_file = |one: &Setting| {
+            one.file && given.get(&one.name) == Some(&GivenAnswer::File(FromFile { file: file.into() }))
+        };
+        let text = match settings.iter().any(is_file) {
+            true => disk::read(&path, DocumentKind::Password).map(binary::text_of),
+            false => disk::read_text(&path, DocumentKind::Password),
+        };
+        text.map_err(|error| JobError::new(Kind::File, format!("{} cannot be read", path.display())).because(error))
     };
-    answers::complete(settings, &given, open)
+    let file = |name: &str| match given.get(name).filter(|_| !spec.https.is_empty()) {
+        Some(GivenAnswer::File(from)) => Some(directory.join(&from.file)),
+        _ => None,
+    };
+    let certificate = match CERTIFICATE.map(file) {
+        [Some(certificate), Some(key)] => Some(CertificateFiles { certificate, key }),
+        [None, None] => None,
+        _ => return Err(JobError::new(Kind::File, format!("{} needs both tlsCertificate and tlsKey", path.display()))),
+    };
+    Ok(SiteSettings { answers: answers::complete(settings, &given, open)?, certificate })
 }

@@ -2,11 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use serde_json::{Value, json};
+
+use super::certificate::Certificate;
 use crate::application::answers::default_of;
+use crate::application::fill::KnownSettings;
 use crate::application::{Back, VersionRecord};
-use crate::install::application::Resized;
+use crate::install::application::{Resized, of_chart};
+use crate::install::certs::read_pem;
 use crate::language::Language;
-use crate::ledger::{Action, Ledger, Plan};
+use crate::ledger::{Action, Ledger, Plan, Version};
 use crate::plan::application::keys;
 use crate::{printable, quantity};
 
@@ -27,10 +32,20 @@ macro_rules! say {
     };
 }
 
-/// The summary of a deployment. `notes`: what the vendor says about the version.
-pub fn deployment(language: Language, name: &str, ledger: &Ledger, plan: &Plan, notes: Option<&str>) -> String {
+/// What a deployment brings besides its plan.
+#[derive(Default)]
+pub struct Extras<'a> {
+    /// What the vendor says about the version.
+    pub notes: Option<&'a str>,
+    /// One that the cluster does not have yet.
+    pub certificate: Option<&'a Certificate>,
+}
+
+/// The summary of a deployment.
+pub fn deployment(language: Language, name: &str, ledger: &Ledger, plan: &Plan, extras: &Extras<'_>) -> String {
     let mut lines = Lines(language, String::new());
-    let Some(record) = plan.version.as_ref().map(|version| &version.record) else { return lines.1 };
+    let Some(new) = &plan.version else { return lines.1 };
+    let record = &new.record;
     let (version, previous) = (&record.application.version, ledger.current().map(|current| &current.version.record));
     match previous.map(|previous| &previous.application.version) {
         Some(from) if ledger.removed => {
@@ -46,46 +61,122 @@ pub fn deployment(language: Language, name: &str, ledger: &Ledger, plan: &Plan, 
         }
         None => say!("{name} {version}, new at this site", "{name} {version}，首次安装", lines),
     }
-    components(&mut lines, name, previous.filter(|_| !ledger.removed), record);
+    components(&mut lines, name, ledger.current().filter(|_| !ledger.removed).map(|current| &*current.version), new);
+    extras.certificate.into_iter().for_each(|new| certificate(&mut lines, new));
     if let Some(previous) = previous {
         settings(&mut lines, name, previous, record);
     }
     if ledger.data.exists {
         data(&mut lines, plan, previous, record);
     }
-    for line in notes.unwrap_or_default().lines().take(40) {
+    for line in extras.notes.unwrap_or_default().lines().take(40) {
         lines.1 += &format!("  | {line}\n");
     }
     lines.1
 }
 
-/// Name → image or chart version, and everything else that defines it.
-fn parts(name: &str, record: &VersionRecord) -> BTreeMap<String, (String, String)> {
-    let (spec, known) = (&record.application, record.known(name));
-    let services = spec.parts().filter(|(_, one)| known.is_wanted(&one.when));
-    let services = services.map(|(name, one)| (name.clone(), (one.image.clone(), known.plainly(&format!("{one:?}")))));
-    let charts = spec.charts.iter().filter(|chart| known.is_wanted(&chart.when));
-    services
-        .chain(charts.map(|chart| (format!("chart/{}", chart.name), (chart.version.clone(), String::new()))))
-        .collect()
+/// The fields of a component by their paths, with the answers filled in. Secret answers stay as their names.
+type Fields = BTreeMap<String, String>;
+
+fn flatten(path: &str, value: &Value, known: &KnownSettings, fields: &mut Fields) {
+    let mut below = |key: &str, value| flatten(format!("{path}.{key}").trim_start_matches('.'), value, known, fields);
+    match value {
+        Value::Object(all) => all.iter().for_each(|(key, value)| below(key, value)),
+        Value::Array(all) if all.iter().any(Value::is_object) => {
+            all.iter()
+                .enumerate()
+                .for_each(|(index, value)| below(value["name"].as_str().unwrap_or(&index.to_string()), value));
+        }
+        Value::String(text) => drop(fields.insert(path.to_owned(), known.plainly(text))),
+        other => drop(fields.insert(path.to_owned(), known.plainly(&other.to_string()))),
+    }
 }
 
-fn components(lines: &mut Lines, name: &str, previous: Option<&VersionRecord>, record: &VersionRecord) {
-    let (before, now) = (previous.map(|previous| parts(name, previous)).unwrap_or_default(), parts(name, record));
+/// Name → what a new one is shown with, and its fields.
+fn parts(name: &str, version: &Version) -> BTreeMap<String, (String, Fields)> {
+    let (spec, known) = (&version.record.application, version.record.known(name));
+    let part = |name: String, shown: &str, value: Value| {
+        let mut fields = Fields::new();
+        flatten("", &value, &known, &mut fields);
+        (name, (known.plainly(shown), fields))
+    };
+    let services = spec.wanted(&known).map(|(name, one)| part(name.clone(), &one.image, json!(one)));
+    let charts = spec.charts.iter().filter(|chart| known.is_wanted(&chart.when));
+    let charts = charts.map(|one| part(format!("chart/{}", one.name), &one.version, json!({ "version": one.version })));
+    let external = spec.external.iter().filter(|(_, one)| known.is_wanted(&one.when));
+    let external = external.map(|(name, one)| part(format!("external/{name}"), &one.address, json!(one)));
+    let alerts = spec.alerts.iter().map(|one| part(format!("alert/{}", one.name), &one.expr, json!(one)));
+    let dashboards = spec
+        .dashboards
+        .iter()
+        .enumerate()
+        .map(|(at, one)| part(format!("dashboard/{}", at + 1), &one.title, json!(one)));
+    let https = spec.uses_https(&known).then(|| part("https".to_owned(), "true", json!({})));
+    services.chain(charts).chain(external).chain(alerts).chain(dashboards).chain(https).collect()
+}
+
+fn components(lines: &mut Lines, name: &str, previous: Option<&Version>, version: &Version) {
+    let (before, now) = (previous.map(|previous| parts(name, previous)).unwrap_or_default(), parts(name, version));
+    let digest = |version: &Version, chart: &str| {
+        let mut releases = version.stores.iter().chain(&version.services);
+        releases.find(|release| release.name == of_chart(name, chart)).map(|release| release.digest.clone())
+    };
     let mut same = 0;
     for part in before.keys().chain(now.keys()).collect::<BTreeSet<_>>() {
+        let chart = part.strip_prefix("chart/").zip(previous);
         match (before.get(part), now.get(part)) {
             (None, Some((new, _))) => say!("  new      {part}: {new}", "  新增 {part}: {new}", lines),
-            (Some(_), None) => say!("  removed  {part}; its volumes are kept", "  移除 {part}，保留它的卷", lines),
-            (Some((old, _)), Some((new, _))) if old != new => {
-                say!("  changed  {part}: {old} → {new}", "  变更 {part}: {old} → {new}", lines)
+            (Some(_), None) if chart.is_some() || !(part.contains('/') || part == "https") => {
+                say!("  removed  {part}; its volumes are kept", "  移除 {part}，保留它的卷", lines);
             }
-            (old, new) if old != new => say!("  changed  {part}: its configuration", "  变更 {part}: 配置", lines),
+            (Some(_), None) => say!("  removed  {part}", "  移除 {part}", lines),
+            (Some((_, old)), Some((_, new))) if old != new => fields(lines, part, old, new),
+            _ if chart.is_some_and(|(chart, previous)| digest(previous, chart) != digest(version, chart)) => {
+                say!("  changed  {part}: its values or templates", "  变更 {part}: values 或模板", lines);
+            }
             _ => same += 1,
+        }
+    }
+    for (path, digest) in version.files.iter().filter(|(path, _)| **path != version.record.application.notes) {
+        if previous.and_then(|previous| previous.files.get(path)).is_some_and(|old| old != digest) {
+            say!("  changed  the file {path}", "  变更 文件 {path}", lines);
         }
     }
     if same > 0 {
         say!("  same     images and fields of {same} others", "  不变 其他 {same} 个组件的镜像和字段", lines);
+    }
+}
+
+fn fields(lines: &mut Lines, part: &str, old: &Fields, new: &Fields) {
+    for field in old.keys().chain(new.keys()).collect::<BTreeSet<_>>().into_iter().filter(|field| *field != "when") {
+        let shown = |fields: &Fields| fields.get(field).map_or_else(|| "-".to_owned(), |value| printable::value(value));
+        if old.get(field) != new.get(field) {
+            let (old, new) = (shown(old), shown(new));
+            say!("  changed  {part} {field}: {old} → {new}", "  变更 {part} {field}: {old} → {new}", lines);
+        }
+    }
+}
+
+fn certificate(lines: &mut Lines, certificate: &Certificate) {
+    match &certificate.ca {
+        // A saved plan is compared with this text, and a dry run issues another certificate.
+        Some(ca) => {
+            let ca = ca.display();
+            say!(
+                "  https    a new certificate from kk's CA; clients must trust {ca}",
+                "  HTTPS 由 kk 的 CA 签发新证书；客户端需要信任 {ca}",
+                lines
+            );
+        }
+        None => {
+            let read = read_pem(&certificate.pair.certificate).ok();
+            let (issuer, end) = read.map(|read| (read.issuer, quantity::moment(read.not_after))).unwrap_or_default();
+            say!(
+                "  https    the site's certificate from {issuer}, valid until {end}",
+                "  HTTPS 使用现场的证书，签发者 {issuer}，有效期至 {end}",
+                lines
+            );
+        }
     }
 }
 
@@ -274,6 +365,7 @@ mod tests {
         let before = Arc::new(version("shop", record));
         let mut record = sample::sample().record();
         record.application.services.get_mut("gateway").unwrap().image = "registry.example/shop/gateway:363".into();
+        record.application.services.get_mut("gateway").unwrap().copies = "3".into();
         record.application.services.remove("nightly");
         record.application.settings[1].default = true.into();
         record.answers.insert("domain".into(), "other.example".into());
@@ -291,7 +383,13 @@ mod tests {
         let told = |skip_backup| {
             let plan =
                 deploy(&ledger, &Observed::default(), &new, &DeployOptions { skip_backup, ..DeployOptions::default() });
-            deployment(Language::English, "shop", &ledger, &plan.unwrap(), Some("Faster."))
+            deployment(
+                Language::English,
+                "shop",
+                &ledger,
+                &plan.unwrap(),
+                &Extras { notes: Some("Faster."), certificate: None },
+            )
         };
         insta::assert_snapshot!(told(false));
         assert!(told(true).contains("WITHOUT A BACKUP") && told(true).contains("IS NOT POSSIBLE"), "{}", told(true));

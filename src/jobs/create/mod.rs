@@ -1,5 +1,6 @@
 //! `kk create`
 
+pub mod application;
 pub mod cluster;
 pub mod config;
 pub mod manifest;

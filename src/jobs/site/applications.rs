@@ -19,12 +19,52 @@ use crate::trust::receipt::DeliveryState;
 
 const FILE: &str = "applications.json";
 const IMAGES: &str = "application-images.json";
+/// The directory with the files and charts of deployed versions, for `kk app set`.
+const SOURCES: &str = "application-sources";
+
+fn source_file(name: &str, bundle: &Digest) -> String {
+    format!("{SOURCES}/{name}.{}.json", bundle.hex())
+}
 
 impl Site {
     /// Keeps the inventory of a bundle that is about to be deployed.
     pub fn keep_application_inventory(&self, inventory: &Inventory) -> Result<(), JobError> {
         let (delivery, json) = self.delivery(inventory, None, DeliveryState::Imported, &[])?;
         self.keep_brought(&json, &delivery.digest)
+    }
+
+    /// Keeps what a deployment takes from a bundle.
+    pub fn keep_application_source(
+        &self,
+        name: &str,
+        bundle: &Digest,
+        source: &impl Serialize,
+    ) -> Result<(), JobError> {
+        let directory = self.folder.join(SOURCES);
+        store::private_folder(&directory)
+            .map_err(|source| JobError::internal(format!("cannot write {}", directory.display()), source))?;
+        self.write(&source_file(name, bundle), source)
+    }
+
+    /// `None` if this machine has not deployed that bundle.
+    pub fn application_source<T: DeserializeOwned>(&self, name: &str, bundle: &Digest) -> Result<Option<T>, JobError> {
+        let path = self.folder.join(source_file(name, bundle));
+        match disk::read(&path, DocumentKind::Chart) {
+            Ok(bytes) => Ok(serde_json::from_slice(&bytes).ok()),
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+            Err(source) => Err(JobError::internal(format!("cannot read {}", path.display()), source)),
+        }
+    }
+
+    /// Deletes the sources of an application but those of these bundles. A file that stays only takes space.
+    fn prune_sources(&self, name: &str, needed: Option<&BTreeSet<Digest>>) {
+        let needed: Vec<_> =
+            needed.into_iter().flatten().map(|bundle| self.folder.join(source_file(name, bundle))).collect();
+        for entry in std::fs::read_dir(self.folder.join(SOURCES)).into_iter().flatten().flatten() {
+            if entry.file_name().to_string_lossy().split('.').next() == Some(name) && !needed.contains(&entry.path()) {
+                let _ = std::fs::remove_file(entry.path());
+            }
+        }
     }
 
     /// Copies what a ledger says; `None` after the application was deleted with its data.
@@ -44,6 +84,7 @@ impl Site {
             images.insert(name.to_owned(), needed);
             known.extend(delivery_of(ledger).map(|running| (name.to_owned(), vec![running])));
         }
+        self.prune_sources(name, images.get(name));
         self.write(IMAGES, &images)?;
         self.write(FILE, &known)
     }

@@ -288,6 +288,21 @@ impl Site {
         Ok(MonitoringPages { admin, viewer, pair: Keys::pages(cluster, &store).map_err(no_keys)?, message })
     }
 
+    /// The certificate for these addresses of an application.
+    pub fn application_certificate(
+        &self,
+        application: &str,
+        names: Vec<String>,
+        new: NewKeys,
+    ) -> Result<Pair, JobError> {
+        let directory = store::SecretFolder(self.keys_folder());
+        let pair = match new {
+            NewKeys::Keep => Keys::application(&directory, application, names),
+            NewKeys::Forget => Keys::application(&store::FolderDraft::over(directory), application, names),
+        };
+        pair.map_err(no_keys)
+    }
+
     /// Where the password of the account `admin` for these pages is.
     pub fn monitoring_password(&self) -> PathBuf {
         self.keys_folder().join("monitoring.password")

@@ -13,6 +13,7 @@ fn application(name: &str, state: AppState) -> AppRow {
     AppRow {
         last_backup: None,
         backup_problem: None,
+        certificate_problem: None,
         name: name.into(),
         version: Some("2026.12.0".into()),
         since: Some("2026-12-24T03:00:00Z".into()),

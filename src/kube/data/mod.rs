@@ -153,7 +153,13 @@ impl Application {
             BackupPart::Dump(dump) => {
                 let store =
                     ledger.stores.as_ref().and_then(|stores| stores.version.record.application.stores.get(&dump.store));
-                (store.and_then(|store| store.data.as_ref()).map(|data| data.path.as_str()), 4)
+                (
+                    store
+                        .and_then(|store| store.data.as_ref())
+                        .map(|data| data.path.as_str())
+                        .filter(|path| !path.is_empty()),
+                    4,
+                )
             }
         };
         let Some(path) = path else { return Ok(0) };

@@ -102,5 +102,6 @@ fn build(index: usize, traits: Traits, password: usize, numbered: bool, changes_
         engines: [("db".to_owned(), traits.engine.to_string())].into(),
         credentials: [("password".to_owned(), password.to_string())].into(),
         dumps: traits.has_backup.then(dump).into_iter().collect(),
+        files: Default::default(),
     })
 }

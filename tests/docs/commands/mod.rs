@@ -27,6 +27,8 @@ enum Run {
 /// end-to-end case, or be declared in [`UNTESTED`].
 const KK: &[(&str, Run)] = &[
     ("kk create manifest --with-kubernetes v1.35.4 --with-registry -f manifest.yaml", Run::Here),
+    ("kk create application", Run::Test("export/applications.rs")),
+    ("kk create application --from compose.yaml", Run::Test("export/applications.rs")),
     ("kk create cluster -a kubekey-artifact.tar.gz", Run::Test("export/this_machine.rs")),
     ("kk artifact export -m manifest.yaml -f cluster.yaml -o kubekey-artifact.tar.gz", Run::Test("export/carried.rs")),
     ("kk manifest find-images -m manifest.yaml -f cluster.yaml --write", Run::Test("export/find_images.rs")),

@@ -19,5 +19,6 @@
   securityContext: {{ include "monitoring.confined" . }}
   volumeMounts:
     - {name: config, mountPath: /etc/prometheus}
+    - {name: applications, mountPath: /etc/application-rules}
     - {name: data, mountPath: /prometheus}
 {{- end -}}

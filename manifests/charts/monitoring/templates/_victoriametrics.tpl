@@ -27,6 +27,7 @@
   args:
     - -httpListenAddr=127.0.0.1:8880
     - -rule=/etc/prometheus/rules-*.yaml
+    - -rule=/etc/application-rules/*.yaml
     - -configCheckInterval=30s
     - -evaluationInterval=30s
     - -datasource.url=http://127.0.0.1:9090/prometheus
@@ -41,5 +42,5 @@
     - {{ `-external.alert.source=vmui/#/?g0.expr={{.Expr|queryEscape}}` | quote }}
   resources: {requests: {cpu: 10m, memory: 32Mi}, limits: {memory: 512Mi}}
   securityContext: {{ include "monitoring.confined" . }}
-  volumeMounts: [{name: config, mountPath: /etc/prometheus}]
+  volumeMounts: [{name: config, mountPath: /etc/prometheus}, {name: applications, mountPath: /etc/application-rules}]
 {{- end -}}

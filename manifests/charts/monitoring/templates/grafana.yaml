@@ -67,6 +67,7 @@ spec:
             - {name: data, mountPath: /var/lib/grafana}
       volumes:
         - {name: settings, configMap: {name: grafana}}
-        - {name: dashboards, configMap: {name: grafana-dashboards}}
+        - name: dashboards
+          projected: {sources: [{configMap: {name: grafana-dashboards}}, {configMap: {name: application-grafana, optional: true}}]}
         - {name: data, emptyDir: {}}
 {{- end }}

@@ -60,5 +60,6 @@ spec:
       volumes:
         - {name: config, secret: {secretName: pages}}
         - {name: console, secret: {secretName: console}}
-        - {name: dashboards, configMap: {name: dashboards}}
+        - name: dashboards
+          projected: {sources: [{configMap: {name: dashboards}}, {configMap: {name: application-dashboards, optional: true}}]}
         - {name: data, emptyDir: {}}

@@ -65,6 +65,8 @@ spec:
 {{ include (printf "monitoring.%s" .Values.engine) . | indent 8 }}
       volumes:
         - {name: config, configMap: {name: prometheus}}
+        # kk app deploy writes it.
+        - {name: applications, configMap: {name: application-rules, optional: true}}
 {{- /* A StatefulSet keeps the volumes that it was made with. */}}
 {{- $old := lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
 {{- if $old }}

@@ -8,7 +8,7 @@ use super::manifest_source::ManifestSource;
 use super::one_line;
 use super::unavailable::ExportFinding;
 use super::wanted::WantedComponent;
-use crate::application::fill::{NAME, REGISTRY, SECRETS, named};
+use crate::application::fill::{NAME, PULL_SECRET, REGISTRY, SECRETS, named};
 use crate::application::{self, ApplicationFile};
 use crate::bundle::inventory_check::path_trouble;
 use crate::chart::{ChartContents, folder};
@@ -235,8 +235,13 @@ pub(super) fn of_application(file: &ApplicationFile) -> Result<CarriedFile, JobE
 
 /// Places for answers in the vendor's files that name no setting. They may belong to another program, and stay as they are.
 pub(super) fn unknown_places(source: &ManifestSource, file: &ApplicationFile) -> Vec<String> {
-    let known: Vec<&str> =
-        file.spec.settings.iter().map(|setting| setting.name.as_str()).chain([NAME, SECRETS, REGISTRY]).collect();
+    let known: Vec<&str> = file
+        .spec
+        .settings
+        .iter()
+        .map(|setting| setting.name.as_str())
+        .chain([NAME, SECRETS, REGISTRY, PULL_SECRET])
+        .collect();
     let mut told = Vec::new();
     for path in file.spec.texts() {
         // What cannot be read is told when it is packed.

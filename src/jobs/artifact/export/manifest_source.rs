@@ -30,6 +30,12 @@ impl ManifestSource {
         })?;
         let faulty = |diagnostics| files::faulty(LoadError::Faulty { path: path.to_owned(), diagnostics });
         let document = yaml::parse(&path.display().to_string(), text.as_bytes()).map_err(faulty)?;
+        if document.kind().is_none() && yaml::open(&text).is_some_and(|value| application::compose::is_compose(&value))
+        {
+            let path = path.display();
+            return Err(JobError::new(Kind::File, format!("{path} is a Compose file, not a manifest"))
+                .hint(format!("kk create application --from {path} converts it into an Application")));
+        }
         let application = match document.kind() {
             // Also where it is misspelt: the error says what it must be.
             Some(kind) if kind.to_ascii_lowercase().starts_with("ap") => {

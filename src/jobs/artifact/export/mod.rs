@@ -1,7 +1,7 @@
 //! `kk artifact export`: from a manifest to a bundle. The way of an export, and where its parts are:
 //!
 //! 1. [`prepare`] reads the manifest ([`manifest_source`]) and opens the cache; [`wanted`] says what the manifest asks for: components,
-//!    [`images`], [`files`].
+//!    [`images`], [`files`]. [`application_check`] refuses an Application that no site could deploy.
 //! 2. [`resolve`] finds each of them: what the lock says, else [`charts`] and [`registries`]. [`unavailable`] tells what cannot be had.
 //! 3. [`fetch`] brings them into the cache; [`delta_base`] knows what the receiving site has.
 //! 4. [`assemble`] makes the inventory, with [`signatures`] and what `kk` adds of its own: [`additions`], [`own_program`],
@@ -11,6 +11,7 @@
 //! [`lock`], [`forecast`] (`--dry-run`), [`pins`] and [`find_images`] go a part of this way.
 
 mod additions;
+mod application_check;
 mod assemble;
 mod bill_of_materials;
 mod charts;
@@ -73,6 +74,8 @@ pub struct ExportOptions {
     pub base: Vec<PathBuf>,
     /// The bundle must suffice for this cluster file.
     pub cluster_file: Option<PathBuf>,
+    /// Do not render the charts of an Application.
+    pub skip_chart_check: bool,
     /// Keep nothing but the bundle, and take no more room than it.
     pub no_cache: bool,
     /// Wait until the bundle is on its medium.
@@ -140,6 +143,7 @@ pub async fn run(options: &ExportOptions, events: &Events) -> Result<ExportSumma
     let output = prepare::find_output(options)?;
     prepare::refuse_cluster_file(options)?;
     let signer = options.signing.as_ref().map(Signer::read).transpose()?;
+    application_check::refuse_missing_images(options, events).await?;
     let progress = ExportProgress::begin(&options.output, events);
     let events = &progress.events();
     let prepared = PreparedExport::of(&options.inputs, &options.base, Some(&output), events).await?;

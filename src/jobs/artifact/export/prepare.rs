@@ -142,6 +142,7 @@ impl PreparedExport {
             charts: &charts,
             of_addons: &own.flat_map(|(_, addon)| addon.images.clone()).collect::<Vec<_>>(),
             folder: &self.source.folder,
+            is_application: self.source.application.is_some(),
             base: self.base.as_ref(),
             concurrency: self.concurrency,
             events: &self.events,

@@ -82,6 +82,7 @@ pub(super) struct Resolver<'a> {
     pub of_addons: &'a [String],
     /// Paths in the manifest are relative to this.
     pub folder: &'a Path,
+    pub is_application: bool,
     /// What it holds is not asked for.
     pub base: Option<&'a DeltaBase>,
     pub concurrency: usize,
@@ -149,7 +150,11 @@ impl Resolver<'_> {
         let named = |error: crate::fetch::FetchError| {
             let finding =
                 ExportFinding::of_server(&format!("{} {} for {}", wanted.name, wanted.version, wanted.arch), &error);
-            if error.is_absent() { finding.overridden_by(&override_line(&wanted.name)) } else { finding }
+            let line = match wanted.name.as_str() {
+                name @ ("helm" | "kubectl") if self.is_application => format!("spec.{name}: VERSION"),
+                name => override_line(name),
+            };
+            if error.is_absent() { finding.overridden_by(&line) } else { finding }
         };
         let (probe, checksum) = tokio::join!(self.client.probe(&wanted.location.url), self.checksum(wanted));
         let (probe, sha256) = (probe.map_err(named)?, self.trusted(wanted, checksum?)?);

@@ -87,6 +87,7 @@ impl WantedContent {
         let mut own = files::of_addons(source, &mut mistakes);
         if let Some(file) = &source.application {
             own.push(files::of_application(file)?);
+            mistakes.extend(super::application_check::oversized(source, file));
             let doubts = files::unknown_places(source, file).into_iter();
             doubts.for_each(|message| events.emit(Event::Warning { message }));
         }

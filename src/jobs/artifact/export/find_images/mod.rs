@@ -1,5 +1,6 @@
 //! `kk manifest find-images`: the images that charts and objects ask for, and a manifest that names them.
 
+mod application;
 mod given_paths;
 mod outcome;
 mod published;
@@ -14,7 +15,7 @@ use super::manifest_source::ManifestSource;
 use super::prepare;
 use super::prepare::{ExportInputs, PreparedExport};
 use crate::disk::FileAccess;
-use crate::event::{Events, phase};
+use crate::event::{Events, phase, silent};
 use crate::jobs::addon::chart_images::Renderer;
 use crate::jobs::addon::named_images::NamedImages;
 use crate::jobs::addon::presets;
@@ -67,7 +68,7 @@ pub async fn run(options: &FindImagesOptions, events: &Events) -> Result<FindIma
     let part = RenderingSetup::of(source.as_ref(), cluster, &catalog);
     let mut found = match part.is_empty() && given.charts.is_empty() {
         true => NamedImages::default(),
-        false => render(part, &inputs, &given.charts, events).await?,
+        false => render(part, source.as_ref(), &inputs, &given.charts, (events, events)).await?,
     };
     for file in &given.objects {
         found.objects(&file.path, "", &file.text);
@@ -86,15 +87,30 @@ pub async fn run(options: &FindImagesOptions, events: &Events) -> Result<FindIma
     Ok(outcome)
 }
 
+/// What the charts of an Application ask for, for an export.
+pub(super) async fn of_application(
+    source: &ManifestSource,
+    inputs: &ExportInputs,
+    events: &Events,
+) -> Result<FindImagesOutcome, JobError> {
+    let catalog = prepare::read_catalog(inputs)?;
+    let part = RenderingSetup::of(Some(source), None, &catalog);
+    // The export reports its own downloads.
+    let mut found = render(part, Some(source), inputs, &[], (&silent(), events)).await?;
+    found.warn(events);
+    Ok(FindImagesOutcome::of(found, Some(source), &catalog))
+}
+
 /// Renders with the helm that a bundle would carry, from a cache as an export fills it.
 async fn render(
     part: RenderingSetup,
+    manifest: Option<&ManifestSource>,
     inputs: &ExportInputs,
     charts: &[LocalChart],
-    events: &Events,
+    (downloads, events): (&Events, &Events),
 ) -> Result<NamedImages, JobError> {
     let RenderingSetup { source, mut cluster } = part;
-    let prepared = PreparedExport::with(source, inputs, &[], None, events).await?;
+    let prepared = PreparedExport::with(source, inputs, &[], None, downloads).await?;
     let resolution = prepared.resolve(prepared.previous.as_ref()).await?;
     let lock = prepared.fetch(resolution, None).await?.lock;
     let PreparedExport { source, wanted, cache, .. } = &prepared;
@@ -105,8 +121,13 @@ async fn render(
     let mut renderer = Renderer::new(&cluster, &assembled.inventory, programs, &open, events);
     let rendering = async {
         let unrendered = |reason: &str| format!("it cannot be rendered with its default values: {reason}");
-        for (because, reason) in renderer.everything().await? {
-            renderer.found.fault(unrendered(&reason), &because);
+        match manifest.and_then(|manifest| manifest.application.as_ref()) {
+            Some(file) => application::search(&mut renderer, file, &source.folder).await?,
+            None => {
+                for (because, reason) in renderer.everything().await? {
+                    renderer.found.fault(unrendered(&reason), &because);
+                }
+            }
         }
         for LocalChart { path, name, bytes } in charts {
             if let Some(reason) = renderer.with_defaults(path, name, bytes).await? {

@@ -7,6 +7,7 @@ use crate::catalog::Catalog;
 use crate::cluster::validate::API_VERSION;
 use crate::cluster::{self, Addon, Cluster, ClusterFile, ClusterSpec, Implied, Metadata};
 use crate::host::local::own_arch;
+use crate::install::application::fits;
 use crate::manifest::{Components, ManifestChart, ManifestComponent, ManifestFile, ManifestSpec};
 use crate::preset::{self, Preset};
 use crate::version;
@@ -30,7 +31,9 @@ impl RenderingSetup {
             }
         }
         if cluster.spec.kubernetes.version.is_empty() {
-            cluster.spec.kubernetes.version = newest(own, catalog);
+            let needed =
+                manifest.and_then(|source| source.application.as_ref()).map_or("", |file| &file.spec.needs.kubernetes);
+            cluster.spec.kubernetes.version = newest(own, needed, catalog);
         }
         let spec = ManifestSpec {
             arches: vec![own_arch().to_owned()],
@@ -124,10 +127,11 @@ fn charts(own: Option<&ManifestSpec>, cluster: &Cluster) -> Vec<ManifestChart> {
 }
 
 /// The release of Kubernetes that charts are told of.
-fn newest(own: Option<&ManifestSpec>, catalog: &Catalog) -> String {
+fn newest(own: Option<&ManifestSpec>, needed: &str, catalog: &Catalog) -> String {
     let named = own.into_iter().flat_map(|spec| &spec.kubernetes_distributions).map(|one| one.version.as_str());
     let newest = named.reduce(|best, one| if version::is_before(best, one) { one } else { best });
-    newest.or_else(|| catalog.releases().last().copied()).unwrap_or_default().to_owned()
+    let fitting = || catalog.releases().into_iter().rfind(|release| fits(needed, release));
+    newest.or_else(fitting).or_else(|| catalog.releases().last().copied()).unwrap_or_default().to_owned()
 }
 
 /// The version of helm that the bundle will carry, or one that goes with the cluster.

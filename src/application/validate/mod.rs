@@ -1,19 +1,24 @@
 //! What an Application must obey beyond its schema. Pure: problems carry addresses in the file, not positions.
 
+mod service;
+mod values;
+
 use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::answers::{default_of, unfit};
+use super::answers::{Answers, CERTIFICATE, default_of, unfit};
 use super::fill::{self, NAME, REGISTRY, SECRETS};
-use super::{ApplicationFile, ApplicationSpec, Back, Migrate, Service, StoreBackup, duration};
+use super::{ApplicationFile, ApplicationSpec, Back, Migrate, StoreBackup, duration, variants};
 use crate::cluster::names;
 use crate::cluster::validate::{Problems, architecture, header};
-use crate::quantity;
 use crate::yaml::{Problem, YamlPath};
+pub use values::invalid_values;
 
 /// The longest name of an application, so that those of its releases and Jobs fit.
 const LONGEST: usize = 40;
+/// All applications share one ConfigMap of alerts, and one of dashboards.
+const MOST_QUERIES: usize = 200;
 
 /// Everything that is wrong with an Application.
 pub fn validate(file: &ApplicationFile) -> Vec<Problem> {
@@ -40,8 +45,8 @@ pub fn validate(file: &ApplicationFile) -> Vec<Problem> {
     }
     settings(spec, &mut problems);
     for (key, services) in [("stores", &spec.stores), ("services", &spec.services)] {
-        for (name, service) in services {
-            one_service(spec, &all.key(key).key(name), name, service, &mut problems);
+        for (name, one) in services {
+            service::check(spec, &all.key(key).key(name), name, one, &mut problems);
         }
     }
     for (name, _) in spec.stores.iter().filter(|(_, store)| !["", "1"].contains(&store.copies.trim())) {
@@ -60,20 +65,10 @@ pub fn validate(file: &ApplicationFile) -> Vec<Problem> {
     if spec.services.is_empty() && spec.charts.is_empty() {
         problems.add(all.clone(), "the application has neither services nor charts");
     }
-    if let Some(check) = &spec.check {
-        let path = all.key("check");
-        let port = spec.services.get(&check.service).map(|service| service.port);
-        match port {
-            None => {
-                problems.push(Problem::new(path.key("service"), format!("there is no service {:?}", check.service)))
-            }
-            Some(None) => problems.push(Problem::new(path.key("service"), format!("{} has no port", check.service))),
-            Some(Some(_)) => {}
-        }
-        problems.absolute(path.key("path"), &check.path);
-        as_it_is(&path.key("path"), &check.path, &mut problems);
-        time(path.key("within"), &check.within, &mut problems);
-    }
+    check(spec, &mut problems);
+    externals(spec, &mut problems);
+    monitoring(spec, &mut problems);
+    text(spec, &all.key("https"), &spec.https, true, &mut problems);
     time(all.key("within"), &spec.within, &mut problems);
     problems.0
 }
@@ -88,12 +83,15 @@ fn object_name(path: YamlPath, name: &str, longest: usize, problems: &mut Proble
 
 fn time(path: YamlPath, text: &str, problems: &mut Problems) {
     if !text.is_empty() && duration::parse(text).is_none() {
-        problems.push(Problem::new(path, format!("{text:?} is no time")).hint("write 90s, 10m or 2h, a week at most"));
+        problems.push(
+            Problem::new(path, format!("invalid duration {text:?}")).hint("write 90s, 10m or 2h, a week at most"),
+        );
     }
 }
 
 fn settings(spec: &ApplicationSpec, problems: &mut Problems) {
     let mut seen: Vec<&str> = vec![NAME, SECRETS, REGISTRY];
+    seen.extend(CERTIFICATE.into_iter().filter(|_| !spec.https.is_empty()));
     for (index, setting) in spec.settings.iter().enumerate() {
         let path = YamlPath::of("spec.settings").index(index);
         if !fill::is_name(&setting.name) {
@@ -118,6 +116,8 @@ fn settings(spec: &ApplicationSpec, problems: &mut Problems) {
             problems.push(Problem::new(path.key("default"), message).hint(hint));
         } else if let Some(reason) = default_of(setting).and_then(|text| unfit(setting, &text)) {
             problems.add(path.key("default"), format!("the default of {} {reason}", setting.name));
+        } else if let Some(reason) = unfit(setting, &setting.example).filter(|_| !setting.example.is_empty()) {
+            problems.add(path.key("example"), format!("the answer to {} {reason}", setting.name));
         }
     }
 }
@@ -142,89 +142,6 @@ fn text(spec: &ApplicationSpec, path: &YamlPath, text: &str, plain: bool, proble
     }
 }
 
-fn one_service(spec: &ApplicationSpec, path: &YamlPath, name: &str, service: &Service, problems: &mut Problems) {
-    object_name(path.clone(), name, LONGEST, problems);
-    if service.image.is_empty() {
-        problems.add(path.key("image"), format!("{path} has no image"));
-    } else if !fill::named(&service.image).is_empty() {
-        let hint = "the bundle must have the image: write one service for each, and use `when`";
-        problems.push(Problem::new(path.key("image"), "an image cannot depend on an answer").hint(hint));
-    }
-    let plain = [
-        ("copies", &service.copies),
-        ("address", &service.address),
-        ("nodePort", &service.node_port),
-        ("schedule", &service.schedule),
-        ("when", &service.when),
-    ];
-    plain.iter().for_each(|(key, value)| text(spec, &path.key(key), value, true, problems));
-    as_it_is(&path.key("ready"), &service.ready, problems);
-    as_it_is(&path.key("alive"), &service.alive, problems);
-    if fill::named(&service.schedule).is_empty() && !service.schedule.is_empty() && !is_schedule(&service.schedule) {
-        let message = format!("{:?} is no schedule", service.schedule);
-        let hint = "write one such as \"0 3 * * *\": minute, hour, day, month, weekday";
-        problems.push(Problem::new(path.key("schedule"), message).hint(hint));
-    }
-    service
-        .run
-        .iter()
-        .enumerate()
-        .for_each(|(at, value)| text(spec, &path.key("run").index(at), value, false, problems));
-    variables(spec, &path.key("env"), &service.env, problems);
-    for (place, source) in &service.files {
-        problems.absolute(path.key("files").key(place), place);
-        if source.starts_with('/') || source.split('/').any(|part| part == "..") {
-            problems.add(
-                path.key("files").key(place),
-                format!("{source} must lie beside the Application, or in a folder there"),
-            );
-        }
-        text(spec, &path.key("files").key(place), source, false, problems);
-    }
-    let fixed = |value: &str| fill::named(value).is_empty();
-    if !service.copies.is_empty() && fixed(&service.copies) && service.copies.parse::<u32>().is_err() {
-        problems.add(path.key("copies"), format!("{:?} is no number of pods", service.copies));
-    }
-    let port = service.node_port.parse::<u32>().unwrap_or_default();
-    if !service.node_port.is_empty() && fixed(&service.node_port) && !(30000..=32767).contains(&port) {
-        problems.add(path.key("nodePort"), "ports of nodes are from 30000 to 32767");
-    }
-    for (key, given) in [("address", &service.address), ("nodePort", &service.node_port)] {
-        if !given.is_empty() && service.port.is_none() {
-            problems.add(path.key(key), format!("{path} has no port to which it could lead"));
-        }
-    }
-    if service.port == Some(0) {
-        problems.port(path.key("port"), 0);
-    }
-    if let Some(data) = &service.data {
-        let path = path.key("data");
-        problems.absolute(path.key("path"), &data.path);
-        text(spec, &path.key("size"), &data.size, true, problems);
-        text(spec, &path.key("storageClass"), &data.storage_class, true, problems);
-        if fixed(&data.size) && quantity::parse_quantity(&data.size).is_none_or(|size| size == 0) {
-            let message = format!("{:?} is no size of a volume", data.size);
-            problems.push(Problem::new(path.key("size"), message).hint("write one such as 10Gi"));
-        }
-        if !service.schedule.is_empty() {
-            problems.add(path, "a service with a schedule cannot have a volume of its own");
-        }
-    }
-}
-
-/// A path of a page: answers have no place in it.
-fn as_it_is(path: &YamlPath, value: &str, problems: &mut Problems) {
-    if !fill::named(value).is_empty() {
-        problems.add(path.clone(), format!("{path} is taken as it is: answers cannot be used there"));
-    }
-}
-
-/// Five fields, as cron has them, or a word such as `@daily`.
-fn is_schedule(text: &str) -> bool {
-    let field = |field: &str| field.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"*,-/?".contains(&byte));
-    text.starts_with('@') || (text.split_ascii_whitespace().count() == 5 && text.split_ascii_whitespace().all(field))
-}
-
 fn variables(spec: &ApplicationSpec, path: &YamlPath, env: &BTreeMap<String, String>, problems: &mut Problems) {
     for (name, value) in env {
         let path = path.key(name);
@@ -237,10 +154,12 @@ fn variables(spec: &ApplicationSpec, path: &YamlPath, env: &BTreeMap<String, Str
 
 fn migration(spec: &ApplicationSpec, migrate: &Migrate, problems: &mut Problems) {
     let path = YamlPath::of("spec.migrate");
-    if migrate.image.is_empty() || migrate.run.is_empty() {
-        problems.add(path.clone(), format!("{path} needs both image and run"));
+    if migrate.image.is_empty() || (migrate.run.is_empty() && migrate.args.is_empty()) {
+        problems.add(path.clone(), format!("{path} needs an image, and run or args"));
     }
-    migrate.run.iter().chain(&migrate.back_run).for_each(|value| text(spec, &path.key("run"), value, false, problems));
+    let words = migrate.run.iter().chain(&migrate.args).chain(&migrate.back_run);
+    words.for_each(|value| text(spec, &path.key("run"), value, false, problems));
+    service::resources(spec, &path.key("resources"), &migrate.resources, problems);
     variables(spec, &path.key("env"), &migrate.env, problems);
     time(path.key("within"), &migrate.within, problems);
     match migrate.back {
@@ -296,6 +215,62 @@ fn backups(spec: &ApplicationSpec, problems: &mut Problems) {
     }
 }
 
+fn check(spec: &ApplicationSpec, problems: &mut Problems) {
+    let Some(check) = &spec.check else { return };
+    let (path, name) = (YamlPath::of("spec.check"), &check.service);
+    match (spec.services.get(name), spec.check_port()) {
+        (None, Some(_)) if !spec.charts.is_empty() => object_name(path.key("service"), name, 63, problems),
+        (None, _) => {
+            let problem = problems.add(path.key("service"), format!("there is no service {name:?}"));
+            problem.hint =
+                (!spec.charts.is_empty()).then(|| "for a Service of a chart, add its port to check".to_owned());
+        }
+        (Some(service), Some(port)) if service.all_ports().iter().any(|one| one.port == port) => {}
+        (Some(_), Some(port)) => drop(problems.add(path.key("port"), format!("{name} has no port {port}"))),
+        (Some(_), None) => drop(problems.add(path.key("service"), format!("{name} has no port"))),
+    }
+    problems.absolute(path.key("path"), &check.path);
+    service::as_it_is(&path.key("path"), &check.path, problems);
+    time(path.key("within"), &check.within, problems);
+}
+
+fn externals(spec: &ApplicationSpec, problems: &mut Problems) {
+    for (name, external) in &spec.external {
+        let path = YamlPath::of("spec.external").key(name);
+        object_name(path.clone(), name, LONGEST, problems);
+        problems.port(path.key("port"), external.port);
+        text(spec, &path.key("address"), &external.address, true, problems);
+        text(spec, &path.key("when"), &external.when, true, problems);
+        // With conditions, a site can choose between a store and its own server.
+        if spec.parts().any(|(other, one)| other == name && (one.when.is_empty() || external.when.is_empty())) {
+            problems.add(path, format!("a service or a store has the name {name:?} too"));
+        }
+    }
+}
+
+fn monitoring(spec: &ApplicationSpec, problems: &mut Problems) {
+    let panels: usize = spec.dashboards.iter().map(|dashboard| dashboard.panels.len()).sum();
+    if spec.alerts.len().max(panels) > MOST_QUERIES {
+        problems
+            .add(YamlPath::of("spec"), format!("an application has at most {MOST_QUERIES} alerts, and as many panels"));
+    }
+    for (index, alert) in spec.alerts.iter().enumerate() {
+        let path = YamlPath::of("spec.alerts").index(index);
+        if !fill::is_name(&alert.name) || alert.expr.trim().is_empty() || alert.summary.is_empty() {
+            problems.add(path.clone(), "an alert needs expr, summary, and a name of letters, digits and \"_\"");
+        }
+        let texts = alert.annotations().map(|(_, text)| text).chain([&alert.expr, &alert.pending]);
+        texts.for_each(|value| text(spec, &path, value, true, problems));
+    }
+    for (index, dashboard) in spec.dashboards.iter().enumerate() {
+        let path = YamlPath::of("spec.dashboards").index(index);
+        if dashboard.title.is_empty() || dashboard.panels.iter().any(|panel| panel.query.trim().is_empty()) {
+            problems.add(path.clone(), "a dashboard needs a title, and a query in each panel");
+        }
+        dashboard.panels.iter().for_each(|panel| text(spec, &path, &panel.query, true, problems));
+    }
+}
+
 /// The same as [`validate`], and the mistakes that bundles of earlier releases may contain.
 pub fn validate_new(file: &ApplicationFile) -> Vec<Problem> {
     let (spec, mut problems) = (&file.spec, Problems(validate(file)));
@@ -306,6 +281,19 @@ pub fn validate_new(file: &ApplicationFile) -> Vec<Problem> {
             command.iter().for_each(|word| text(spec, &path.key(key), word, true, &mut problems));
         }
     }
+    let services = spec.parts().map(|(name, one)| (values::path_of(spec, name), &one.run));
+    for (path, run) in services.chain(spec.migrate.iter().map(|migrate| (YamlPath::of("spec.migrate"), &migrate.run))) {
+        if run.first().is_some_and(|first| first.starts_with('-')) {
+            let hint = "write args for the arguments of the image's entry point, or run to replace it";
+            problems.push(Problem::new(path.key("run"), "run must begin with a command").hint(hint));
+        }
+    }
+    let given = spec.settings.iter().filter_map(|setting| Some((setting.name.clone(), variants::given(setting)?)));
+    let known = Answers { plain: given.collect(), ..Answers::default() }.known(&file.metadata.name);
+    let mut invalid = invalid_values(spec, &known);
+    invalid.extend(values::of_unwanted(spec, &known));
+    invalid.retain(|problem| problems.0.iter().all(|earlier| earlier.path != problem.path));
+    problems.0.extend(invalid);
     problems.0
 }
 
@@ -344,6 +332,39 @@ mod tests {
     }
 
     #[test]
+    fn what_a_site_would_reject_is_rejected_at_export() {
+        let service = |fields: &str| format!("services: {{web: {{image: 'a:1', {fields}}}}}");
+        let beside = |fields: &str| format!("{fields}, {}", service("port: 80"));
+        let cases = [
+            service("resources: {memory: 512m}"),
+            service("resources: {memory: 2g, cpu: 1Gi}"),
+            service("resources: {cpu: 2, limits: {cpu: 1500m, memory: 1.5Gi}}"),
+            service("when: 'false', resources: {memory: 512}"),
+            service("port: 1700/udp"),
+            service("command: [-c, a]"),
+            service("run: [-c, a]"),
+            service("ports: ['80:8080', 90, 90/tcp, 90/udp]"),
+            service("ports: [{port: 53, protocol: udp, address: a.example}], ready: {path: /}"),
+            service("ports: [{port: 1, nodePort: 30080}, {port: 2, nodePort: 30080}, {port: 3, nodePort: 80}]"),
+            service("ports: [{port: 1, address: 'https://a.example'}, {port: 2, address: 192.0.2.1}]"),
+            service("ports: [{port: 1, address: a.example}, {port: 2, address: a.example, path: /}]"),
+            service("hostPaths: {/a: data}, data: {path: /a, size: 1Gi}"),
+            service("patch: {StatefulSet: {spec: {}}, Pod: {containers: []}}"),
+            beside("external: {db: {address: 'db.example:6380', port: 6379}, lo: {address: 127.0.0.1, port: 1}}"),
+            beside("alerts: [{name: A, expr: 'rate(x) > 1', for: 5x, summary: '{{ $label.pod }}'}]"),
+            beside("check: {service: web, port: 81, path: /}"),
+        ];
+        let told = cases.map(|spec| {
+            let errors = read(&yaml::parse("a", sample::text(&spec).as_bytes()).unwrap()).unwrap_err().0.into_iter();
+            errors
+                .map(|one| format!("{} [{}]", one.message, one.hint.unwrap_or_default()))
+                .collect::<Vec<_>>()
+                .join("\n")
+        });
+        insta::assert_snapshot!(told.join("\n\n"));
+    }
+
+    #[test]
     fn mistakes_are_told_before_anything_is_packed() {
         assert_eq!(told("version: 2026.12.0", "version: 2026.12.0"), "");
         assert_eq!(told("{{ domain }}", "{{ domian }}"), "{{ domian }} names no setting");
@@ -358,7 +379,7 @@ mod tests {
         assert!(told("store: db", "store: bd").contains("there is no store \"bd\""));
         assert_eq!(told("[psql, shop]", "[psql, \"{{ dbName }}\"]"), "{{ dbName }} names no setting");
         assert!(told("[pg_dump, shop]", "[\"{{ dbPassword }}\"]").starts_with("dbPassword is a secret"));
-        assert!(told("size: 8Gi", "size: much").contains("no size of a volume"));
+        assert!(told("size: 8Gi", "size: much").contains("invalid volume size"));
         assert!(told("service: gateway", "service: nobody").contains("there is no service \"nobody\""));
         assert!(
             told("{name: dbPassword, secret: true}", "{name: dbPassword, secret: true, default: x}")
@@ -366,10 +387,10 @@ mod tests {
         );
         assert!(told("kubernetes: \">=1.33\"", "kubernetes: new").contains("names no versions"));
         assert!(told("back: restore", "back: restroe").contains("known are compatible, command, restore, never"));
-        assert!(told("0 3 * * *", "03:00").contains("is no schedule"));
+        assert!(told("0 3 * * *", "03:00").contains("invalid schedule"));
         assert!(told("ready: /health", "ready: \"/{{ domain }}\"").contains("answers cannot be used there"));
         assert!(
-            told("orders.conf: orders.conf", "orders.conf: ../orders.conf").contains("must lie beside the Application")
+            told("orders.conf: orders.conf", "orders.conf: ../orders.conf").contains("must be beside the Application")
         );
     }
 }
