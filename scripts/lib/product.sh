@@ -40,3 +40,18 @@ build_product() {
         "$(runs '["docker-entrypoint.sh"]' "{\"Cmd\":[\"postgres\"],\"Env\":[\"PATH=$programs\",\"PGDATA=/var/lib/postgresql/data\"],\"ExposedPorts\":{\"5432/tcp\":{}},\"StopSignal\":\"SIGINT\"}")" \
         "$(built layer-base bookworm)" "$(built layer-postgres "$postgres_version")"
 }
+
+build_gatekeeper() { go_build "$2" "-X main.version=$1" '' '' "$scripts/images/gatekeeper/main.go"; }
+build_traefik() { conda_programs "$2" "traefik=${1#v}"; }
+
+# The product of manifests/samples/gatekeeper.yaml in two versions, and an ingress controller.
+build_gateway() {
+    local version
+    for version in 1.0.0 2.0.0; do
+        build_once gatekeeper $version build_gatekeeper
+        files_layer gatekeeper $version "$(built gatekeeper $version)/main:gatekeeper"
+        image "registry.example.com/gatekeeper:$version" "$(runs '["/gatekeeper"]')" "$(built layer-static 1)" "$(built layer-gatekeeper $version)"
+    done
+    build_once traefik "$traefik_version" build_traefik
+    shared_image "docker.io/library/traefik:$traefik_version" traefik traefik /usr/local/bin/traefik
+}

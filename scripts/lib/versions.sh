@@ -63,6 +63,7 @@ kube_vip_version=v1.0.0
 # Products of vendors, for tests of applications. Debian 12 ships this PostgreSQL.
 miniflux_versions=(2.2.17 2.3.6)
 postgres_version=15
+traefik_version=v3.7.1
 
 # The versions that users get. Debian 13 ships Docker 26.1.5, which is served under this name, and this Compose.
 docker_version=26.1.4

@@ -67,6 +67,10 @@ const FEATURES: &[(Text, &[&str])] = &[
     (["Alerts sent to receivers", "告警发送到接收方"], &["monitoring", "alerts"]),
     (["Applications: deploy, migrate, roll back", "应用的部署、数据库迁移和回滚"], &["lifecycle"]),
     (["Applications: automatic rollback", "应用失败后自动回滚"], &["application", "application_rules"]),
+    (
+        ["Applications with an ingress controller, HTTPS and alerts", "使用 Ingress、HTTPS 和自带告警的应用"],
+        &["gatekeeper"],
+    ),
     (["Applications with charts", "包含 chart 的应用"], &["application_charts"]),
     (["Applications on a cluster that kk did not install", "在非 kk 安装的集群上部署应用"], &["application_elsewhere"]),
     (["Deleting the cluster and the registry", "删除集群和镜像仓库"], &["lifecycle"]),

@@ -25,6 +25,7 @@ spec:
   template:
     metadata: {labels: {of: page}}
     spec:
+      serviceAccountName: page
       containers:
         - name: page
           image: {{ .Values.image }}
@@ -32,7 +33,17 @@ spec:
             - {name: GREETING, value: {{ .Values.greeting | quote }}}
             - {name: TOKEN, valueFrom: {secretKeyRef: {name: {{ .Values.secret }}, key: token}}}
           readinessProbe: {httpGet: {path: $5, port: 80}, periodSeconds: 2}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: page}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: page}
+spec: {type: NodePort, selector: {of: page}, ports: [{port: 80}]}
 PAGE
+    printf '\376\355\376\355\0%s' "$1" >"$folder/trust.jks"
     if [[ ${6:-} ]]; then printf 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: %s}\n' "$6" >"$folder/chart/templates/$6.yaml"; fi
     cat >"$folder/application.yaml" <<APPLICATION
 apiVersion: kubekey.kubesphere.io/v1alpha2
@@ -48,7 +59,8 @@ spec:
   charts: [{name: page, version: $3, path: chart, values: values.yaml}]
   images: ["docker.io/library/nginx:$nginx_version"]
   services:
-    web: {image: "docker.io/library/nginx:$nginx_version", port: 80, env: {VERSION: "$1"}}
+    web: {image: "docker.io/library/nginx:$nginx_version", port: 80, env: {VERSION: "$1"}, files: {/trust.jks: trust.jks}}
+  check: {service: page, port: 80, path: /}
 APPLICATION
     kk "pages-export-$1" artifact export -m "$folder/application.yaml" -o "$work/pages-$1.tar.gz" \
         --mirror "*=http://127.0.0.1:${KK_UPSTREAM_PORT:-8480}" --yes
@@ -83,6 +95,9 @@ is "$first"
     fail "the chart asks for another image"
 deploy 1.0.0
 says "$work/log/pages-1.0.0.log" 'app deploy: .* 0 changed'
+kubectl --namespace pages exec deployment/web -- cat /trust.jks | cmp - "$work/pages-1.0.0/trust.jks" || fail "the keystore has changed"
+kk pages-list app list "${reach[@]}"
+says "$work/log/pages-list.log" "pages .*:$(kubectl --namespace pages get service page -o 'jsonpath={..nodePort}')"
 deploy 2.0.0
 is "$second"
 ok "a chart of the vendor's is installed and upgraded with the service beside it, and a second run changes nothing"
@@ -95,6 +110,20 @@ is "$first"
 ok "and so did both when somebody asked for it"
 deploy 2.0.0
 is "$second"
+kk pages-set app set pages greeting=hi "${reach[@]}" --yes
+same "the greeting" hi "$(kubectl --namespace pages get deployment page -o 'jsonpath={..env[0].value}')"
+rm "$state/pages.settings.yaml"
+ok "a value of the chart is changed without the bundle"
 kk pages-remove app remove pages "${reach[@]}" --data --yes
 is_absent namespace pages || fail "the namespace is still there"
 ok "upgraded again, and removed"
+
+# Nodes have the images through their mirrors, so the registry is only named.
+mkdir -p "$work/pages-elsewhere"
+other=(--kubeconfig "$work/pages-elsewhere/kubeconfig")
+(umask 077; cp "$kubeconfig" "${other[1]}"; echo unused >"$work/pages-elsewhere/password")
+kk pages-elsewhere app deploy -a "$work/pages-1.0.0.tar.gz" "${other[@]}" --registry 192.0.2.1 --skip-push-images --keep-image-names \
+    --pull-username pods --pull-password-file "$work/pages-elsewhere/password" --yes
+same "the pull secret" kk-registry "$(kubectl --namespace pages get pods -l of=page -o 'jsonpath={..imagePullSecrets[*].name}')"
+kk pages-elsewhere-remove app remove pages "${other[@]}" --data --yes
+ok "a chart with a ServiceAccount of its own gets the credentials for the registry"
