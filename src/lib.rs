@@ -9,7 +9,7 @@
 //! | 3 | [`plan`]: cluster + inventory + facts → Plan (pure); [`run`]: executes a Plan; [`kube`]: acts on an application |
 //! | 2 | [`install`]: what each part of a cluster needs on a host; builds steps, runs nothing |
 //! | 1 | [`host`], [`bundle`], [`image`], [`fetch`], [`apiserver`], [`peer`], [`backup`]: one kind of effect each; [`chart`], [`sbom`]: what is inside what is carried; [`sites`]: who has which release |
-//! | 0 | [`manifest`], [`application`], [`cluster`], [`catalog`]: the files users write, and data; [`ledger`]: the state machine of applications; [`probe`]: the proof of a cluster; [`oci`]: names of images; [`version`]: versions of programs; [`trust`]: keys, signatures, receipts; [`yaml`], [`digest`], [`event`], [`debug_log`], [`language`], [`quantity`], [`printable`], [`redact`], [`handshake`], [`pace`], [`connections`]; [`disk`]: the files on this machine |
+//! | 0 | [`manifest`], [`application`], [`cluster`], [`catalog`]: the files users write, and data; [`ledger`]: the state machine of applications; [`probe`]: the proof of a cluster; [`oci`]: names of images; [`manual`]: the pages of `kk docs`; [`version`]: versions of programs; [`trust`]: keys, signatures, receipts; [`yaml`], [`digest`], [`event`], [`debug_log`], [`language`], [`quantity`], [`printable`], [`redact`], [`handshake`], [`pace`], [`http_server`]; [`disk`]: the files on this machine |
 //!
 //! Three rules hold everywhere: the bundle is the contract (inside the gap nothing else names a version); plan,
 //! then run (a Plan leaves no choice to the executor); steps hold or are made to hold (a second run changes nothing).
@@ -37,6 +37,7 @@ pub mod kube;
 pub mod language;
 pub mod ledger;
 pub mod manifest;
+pub mod manual;
 pub mod oci;
 pub mod pace;
 pub mod packages;

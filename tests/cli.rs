@@ -480,3 +480,14 @@ fn secrets_of_a_file_are_not_shown() {
     let told = desk.run("kk config view -f cluster.yaml");
     assert!(told.contains("********") && !told.contains("hunter2"), "{told}");
 }
+
+#[test]
+fn the_manual_is_searched_in_chinese_and_a_miss_is_an_error() {
+    let kk = |command: &str| {
+        let mut kk = Command::new(env!("CARGO_BIN_EXE_kk"));
+        kk.args(command.split(' ').skip(1)).env("KK_LANG", "zh").output().unwrap()
+    };
+    assert!(String::from_utf8(kk("kk docs etcd 灾难恢复").stdout).unwrap().contains("etcd#灾难恢复"));
+    assert!(String::from_utf8(kk("kk docs 端口").stdout).unwrap().contains("TCP 6443"));
+    assert_eq!(kk("kk docs xyzzy").status.code(), Some(2));
+}

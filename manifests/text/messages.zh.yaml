@@ -8,6 +8,9 @@
 # `cargo test --lib messages::` prints the entries that are missing, ready to be pasted here.
 
 messages:
+  # cli/docs
+  "the manual has nothing about {:?}": "手册中没有关于 {:?} 的内容"
+  "try fewer words; kk docs lists all topics": "请减少搜索词；kk docs 会列出所有主题"
   # application/answers
   "The private key of that certificate, as PEM": "该证书的私钥，PEM 格式"
   "The site's certificate for HTTPS, with its chain, as PEM. Default: one from kk's CA": "现场的 HTTPS 证书（含证书链），PEM 格式。默认由 kk 的 CA 签发"
@@ -3442,6 +3445,8 @@ parts:
 
 # Headings and cells of tables.
 words:
+  topic: 主题
+  title: 标题
   pending: 待触发
   FIRING: 告警中
   query fails: 查询失败

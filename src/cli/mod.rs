@@ -15,6 +15,7 @@ mod config;
 mod create;
 mod cri;
 mod delete;
+mod docs;
 mod etcd;
 mod explain;
 mod flags;
@@ -121,6 +122,7 @@ enum Command {
     Cri(cri::CriCommand),
     #[command(subcommand)]
     Delete(delete::DeleteCommand),
+    Docs(docs::Args),
     #[command(subcommand)]
     Etcd(etcd::EtcdCommand),
     Explain(explain::Args),
@@ -172,6 +174,7 @@ impl Command {
             Self::Create(command) => create::run(command),
             Self::Cri(command) => cri::run(command),
             Self::Delete(command) => delete::run(command),
+            Self::Docs(args) => docs::run(args),
             Self::Etcd(command) => etcd::run(command),
             Self::Explain(args) => explain::run(args),
             Self::History(args) => history::run(args),

@@ -41,7 +41,7 @@ const OPERATE: [&str; 20] = [
 ];
 
 /// `kk` as a program.
-const PROGRAM: [&str; 5] = ["completion", "man", "plugin", "version", "help"];
+const PROGRAM: [&str; 6] = ["docs", "completion", "man", "plugin", "version", "help"];
 
 /// What stands above each part.
 pub struct OverviewHeadings<'a> {

@@ -82,10 +82,8 @@ impl Kind {
     /// What it means, and whether hosts were changed: a sentence or two for the reference.
     pub fn meaning(self) -> &'static str {
         match self {
-            Self::Internal => {
-                "kk itself failed, or the machine that it runs on (a full disk, a file that cannot be written)."
-            }
-            Self::Usage => "The command line is wrong. Nothing was read and nothing was changed.",
+            Self::Internal => "kk itself failed, or the machine that it runs on, as with a full disk.",
+            Self::Usage => "The command line is wrong, or names an output that cannot be written. Nothing was changed.",
             Self::File => {
                 "A cluster file, a manifest or another file of yours is wrong, or has settings that kk does not \
                  support. No host was touched."

@@ -1,6 +1,7 @@
 //! `kk ui`: a cluster as a page for people at the site, served to this machine's browser or written to a file. Changes nothing on hosts.
 
 mod gather;
+mod manual;
 pub mod model;
 mod next;
 mod page;

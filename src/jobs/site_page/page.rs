@@ -36,6 +36,7 @@ pub fn page(page: &SitePage, language: Language, zone: UtcOffset, refresh: Optio
 const TEXTS: &[PageText] = &[
     ("seen", "As of", "截至"),
     ("bundle_now", "bundle", "制品包"),
+    ("manual", "Manual", "手册"),
     ("state", "State", "状态"),
     ("state-empty", "Nothing was installed from here yet", "还没有从这里安装过集群"),
     ("state-healthy", "Everything works", "一切正常"),

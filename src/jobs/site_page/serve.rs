@@ -13,7 +13,7 @@ use tokio::net::TcpListener;
 use tokio::sync::{mpsc, oneshot};
 
 use super::model::SitePage;
-use super::{SitePageOptions, look, page};
+use super::{SitePageOptions, look, manual, page};
 use crate::cluster::Language;
 use crate::event::{Events, silent};
 use crate::http_server::serve_http;
@@ -30,6 +30,15 @@ const REFRESH: u64 = 60;
 
 /// Wants to know how the cluster is.
 type Asked = oneshot::Sender<Result<Arc<SitePage>, String>>;
+
+const NOT_FOUND: &str = "no such page: see / and /en/docs/";
+
+#[derive(Debug, PartialEq, Eq)]
+enum Route<'a> {
+    Cluster(Language),
+    /// With its topic; the index has none.
+    Manual(Language, &'a str),
+}
 
 struct PageServer {
     port: u16,
@@ -82,7 +91,11 @@ pub async fn serve(
 impl PageServer {
     async fn answer<B>(&self, request: &Request<B>) -> Response<Full<Bytes>> {
         let language = match route(request, self.port, self.language) {
-            Ok(language) => language,
+            Ok(Route::Cluster(language)) => language,
+            Ok(Route::Manual(language, topic)) => {
+                let page = manual::page(topic, request.uri().query().unwrap_or_default(), language);
+                return page.map_or_else(|| plain(StatusCode::NOT_FOUND, NOT_FOUND), html);
+            }
             Err((status, text)) => return plain(status, text),
         };
         let (answer, page) = oneshot::channel();
@@ -92,10 +105,14 @@ impl PageServer {
             (_, Ok(Err(error))) => return plain(StatusCode::BAD_GATEWAY, &error),
             _ => return plain(StatusCode::BAD_GATEWAY, "kk has ended"),
         };
-        match page::page(&page, language, self.zone, Some(REFRESH)) {
-            Ok(text) => response(StatusCode::OK, text, "text/html; charset=utf-8"),
-            Err(error) => plain(StatusCode::INTERNAL_SERVER_ERROR, &error.to_string()),
-        }
+        html(page::page(&page, language, self.zone, Some(REFRESH)))
+    }
+}
+
+fn html(page: Result<String, minijinja::Error>) -> Response<Full<Bytes>> {
+    match page {
+        Ok(text) => response(StatusCode::OK, text, "text/html; charset=utf-8"),
+        Err(error) => plain(StatusCode::INTERNAL_SERVER_ERROR, &error.to_string()),
     }
 }
 
@@ -104,7 +121,7 @@ fn plain(status: StatusCode, text: &str) -> Response<Full<Bytes>> {
 }
 
 /// Which page a request is for. A name in `Host` that is not this machine's is that of a site whose page wants to read this one.
-fn route<B>(request: &Request<B>, port: u16, own: Language) -> Result<Language, (StatusCode, &'static str)> {
+fn route<B>(request: &Request<B>, port: u16, own: Language) -> Result<Route<'_>, (StatusCode, &'static str)> {
     let host = request.headers().get(HOST).and_then(|host| host.to_str().ok()).unwrap_or_default();
     if ![format!("127.0.0.1:{port}"), format!("localhost:{port}")].iter().any(|one| one == host) {
         return Err((StatusCode::MISDIRECTED_REQUEST, "this page is for browsers on this machine"));
@@ -112,11 +129,13 @@ fn route<B>(request: &Request<B>, port: u16, own: Language) -> Result<Language, 
     if request.method() != Method::GET {
         return Err((StatusCode::METHOD_NOT_ALLOWED, "there is nothing to change here"));
     }
-    match request.uri().path() {
-        "/" => Ok(own),
-        "/en" => Ok(Language::English),
-        "/zh" => Ok(Language::Chinese),
-        _ => Err((StatusCode::NOT_FOUND, "there is one page: /")),
+    let path = request.uri().path().trim_start_matches('/');
+    let (first, topic) = path.split_once("/docs/").map_or((path, None), |(first, topic)| (first, Some(topic)));
+    match (Language::ALL.iter().copied().find(|language| language.name() == first), topic) {
+        (Some(language), Some(topic)) => Ok(Route::Manual(language, topic)),
+        (Some(language), None) => Ok(Route::Cluster(language)),
+        (None, _) if path.is_empty() => Ok(Route::Cluster(own)),
+        (None, _) => Err((StatusCode::NOT_FOUND, NOT_FOUND)),
     }
 }
 
@@ -128,7 +147,7 @@ fn response(status: StatusCode, text: String, kind: &'static str) -> Response<Fu
     headers.insert(CACHE_CONTROL, HeaderValue::from_static("no-store"));
     headers.insert(X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
     let policy =
-        "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'; form-action 'none'; base-uri 'none'";
+        "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'; form-action 'self'; base-uri 'none'";
     headers.insert(CONTENT_SECURITY_POLICY, HeaderValue::from_static(policy));
     response
 }
@@ -137,15 +156,18 @@ fn response(status: StatusCode, text: String, kind: &'static str) -> Response<Fu
 mod tests {
     use super::*;
 
-    fn asked(method: &str, host: &str, path: &str) -> Result<Language, u16> {
+    fn asked(method: &str, host: &str, path: &str) -> Result<String, u16> {
         let request = Request::builder().method(method).uri(path).header(HOST, host).body(()).unwrap();
-        route(&request, 8099, Language::English).map_err(|(status, _)| status.as_u16())
+        route(&request, 8099, Language::English)
+            .map(|route| format!("{route:?}"))
+            .map_err(|(status, _)| status.as_u16())
     }
 
     #[test]
     fn only_browsers_of_this_machine_see_the_page() {
-        assert_eq!(asked("GET", "127.0.0.1:8099", "/"), Ok(Language::English));
-        assert_eq!(asked("GET", "localhost:8099", "/zh"), Ok(Language::Chinese));
+        assert_eq!(asked("GET", "127.0.0.1:8099", "/").unwrap(), "Cluster(English)");
+        assert_eq!(asked("GET", "localhost:8099", "/zh").unwrap(), "Cluster(Chinese)");
+        assert_eq!(asked("GET", "localhost:8099", "/zh/docs/etcd").unwrap(), "Manual(Chinese, \"etcd\")");
         // A name that somebody else's DNS leads to 127.0.0.1.
         assert_eq!(asked("GET", "rebind.example.com:8099", "/"), Err(421));
         assert_eq!(asked("GET", "127.0.0.1", "/"), Err(421));

@@ -27,6 +27,10 @@ enum Run {
 /// end-to-end case, or be declared in [`UNTESTED`].
 const KK: &[(&str, Run)] = &[
     ("kk create manifest --with-kubernetes v1.35.4 --with-registry -f manifest.yaml", Run::Here),
+    ("kk docs", Run::Here),
+    ("kk docs etcd", Run::Here),
+    ("kk docs etcd recovery", Run::Here),
+    ("kk docs etcd 灾难恢复", Run::Test("cli.rs")),
     ("kk create application", Run::Test("export/applications.rs")),
     ("kk create application --from compose.yaml", Run::Test("export/applications.rs")),
     ("kk create cluster -a kubekey-artifact.tar.gz", Run::Test("export/this_machine.rs")),

@@ -75,7 +75,7 @@ const ENGLISH: &[&str] = &[
     "text/html; charset=utf-8",
     "text/plain; charset=utf-8",
     "there is nothing to change here",
-    "there is one page: /",
+    "no such page: see / and /en/docs/",
     "this page is for browsers on this machine",
     "rmdir -- {}",
     "there is a pair",
