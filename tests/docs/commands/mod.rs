@@ -17,7 +17,7 @@ use super::results;
 
 /// Where a command that needs no cluster is run.
 enum Run {
-    /// By this test, in a folder with a bundle.
+    /// By this test, in a directory with a bundle.
     Here,
     /// By this file of the integration tests, which holds the command as it is shown.
     Test(&'static str),
@@ -33,6 +33,10 @@ const KK: &[(&str, Run)] = &[
     ("kk docs etcd 灾难恢复", Run::Test("cli.rs")),
     ("kk create application", Run::Test("export/applications.rs")),
     ("kk create application --from compose.yaml", Run::Test("export/applications.rs")),
+    (
+        "kk create manifest --with-kubernetes v1.35.4 --with-registry --with-addons monitoring,logging -f manifest.yaml",
+        Run::Here,
+    ),
     ("kk create cluster -a kubekey-artifact.tar.gz", Run::Test("export/this_machine.rs")),
     ("kk artifact export -m manifest.yaml -f cluster.yaml -o kubekey-artifact.tar.gz", Run::Test("export/carried.rs")),
     ("kk manifest find-images -m manifest.yaml -f cluster.yaml --write", Run::Test("export/find_images.rs")),
@@ -206,6 +210,9 @@ fn commands_that_need_no_hosts_run() {
     let folder = tempfile::tempdir().unwrap();
     prepare(folder.path());
     for (command, _) in KK.iter().filter(|(_, run)| matches!(run, Run::Here)) {
+        if command.starts_with("kk create manifest") && command.ends_with("-f manifest.yaml") {
+            let _ = fs::remove_file(folder.path().join("manifest.yaml"));
+        }
         run(folder.path(), command);
     }
 }

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # A cluster that an earlier kk has installed, under every verb of the present one, while a pod resolves names and its node pulls images.
-# KK_RELEASED names the commit of the earlier one. Writes its table of docs/reliability.md.
+# KK_RELEASED names the commit of the earlier one. scripts/reliability prints its table.
 # shellcheck source=tests/e2e/lib/base.sh
 source "$(dirname "${BASH_SOURCE[0]}")/../lib/base.sh"
 # shellcheck source=tests/e2e/lib/earlier.sh
