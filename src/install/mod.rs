@@ -76,11 +76,13 @@ pub struct Inputs<'a> {
     pub hosts: &'a BTreeMap<String, HostFindings>,
     pub keys: &'a Keys,
     pub registry: &'a RegistryAccounts,
-    /// Lets hosts join for an hour; made anew for each run.
+    /// Lets hosts join for an hour; recreated for each run.
     pub bootstrap_token: &'a SecretString,
     pub templates: &'a Templates,
     /// What the cluster says of its settings, where it runs already.
     pub live: Option<&'a LiveCluster>,
+    /// The registries that images of deployed applications are named after. Nodes need a mirror for each.
+    pub application_registries: &'a [String],
 }
 
 /// What was found on a host, as far as steps depend on it.
@@ -236,14 +238,14 @@ pub struct Account {
 /// Why no steps can be built.
 #[derive(Debug, thiserror::Error)]
 pub enum InstallError {
-    #[error("the bundle holds no {component} for {arch}")]
+    #[error("the bundle does not contain {component} for {arch}")]
     MissingComponent { component: String, arch: String },
     #[error(
         "project {project} has images of the bundle, so spec.registry.harbor.projects.{project}.keepTags could remove images \
          that the cluster needs"
     )]
     KeepTags { project: String },
-    #[error("the bundle holds no image {reference}")]
+    #[error("the bundle does not contain the image {reference}")]
     MissingImage { reference: String },
     #[error("nothing is known of host {host}")]
     UnknownHost { host: String },
@@ -262,7 +264,7 @@ pub enum InstallError {
         source: ReferenceError,
     },
     #[error(
-        "Harbor {version} cannot check the certificate of a second Harbor: take 2.15 or later, or give one host the role registry"
+        "Harbor {version} cannot check the certificate of a second Harbor: use 2.15 or later, or give only one host the role registry"
     )]
     HarborOnTwoHosts { version: String },
     #[error("the site has no passwords for {what}")]

@@ -32,6 +32,8 @@ pub(super) fn state(pod: &Object) -> String {
 pub(super) async fn warnings(kubectl: &Kubectl) -> Result<BTreeMap<String, String>, Failure> {
     let mut events: Vec<Value> = kubectl.list(&["events", "--field-selector", "type=Warning"]).await?;
     let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
+    // These follow the event that says why the pull failed.
+    events.retain(|event| !["Error: ErrImagePull", "Error: ImagePullBackOff"].contains(&&*text(&event["message"])));
     events.sort_by_key(|event| text(&event["lastTimestamp"]).max(text(&event["eventTime"])));
     let warning = |event: &Value| {
         let (kind, name) =

@@ -6,7 +6,7 @@ use super::stages::{Stages, task};
 use super::{ApplicationAction, OperatorWork, Order, Plan, PushImages, Task};
 use crate::cluster::Cluster;
 use crate::host::Step;
-use crate::install::{Inputs, InstallError, application};
+use crate::install::{Inputs, InstallError, application, runtime};
 use crate::ledger::{self, Action, BackupPart, Purpose};
 
 /// What must be there before an application: its images in the registry, and Helm.
@@ -17,14 +17,17 @@ pub struct Supply {
     replication: Vec<OperatorWork>,
     /// On hosts.
     helm: Vec<Task>,
+    mirrors: Vec<Task>,
 }
 
 impl Supply {
-    /// For a cluster that `kk` has installed.
-    pub fn of(inputs: &Inputs, push: bool) -> Result<Self, InstallError> {
+    /// For a cluster that `kk` has installed. Its nodes get a mirror for each registry in `unmirrored`.
+    pub fn of(inputs: &Inputs, push: bool, unmirrored: &[String]) -> Result<Self, InstallError> {
         let helm = inputs.cluster.control_planes().into_iter();
         let helm = helm.map(|host| Ok(task(host, Some(application::helm(inputs, host)?))));
         let mut supply = Self { helm: helm.collect::<Result<_, InstallError>>()?, ..Self::default() };
+        let mirrors = runtime::mirrors_for(inputs, unmirrored)?;
+        supply.mirrors = inputs.cluster.nodes().into_iter().map(|host| task(host, Some(mirrors.clone()))).collect();
         if push {
             supply.accounts = prepare_harbor(inputs)?;
             supply.images = push_images(inputs)?;
@@ -46,6 +49,7 @@ pub fn change(cluster: &Cluster, name: &str, supply: Supply, plan: &ledger::Plan
     stages.stage("accounts", "Create projects and accounts in the registry").operator(supply.accounts);
     stages.stage("push", "Push images to the registry").operator(supply.images);
     stages.stage("replication", "Set up replication between both Harbors").operator(supply.replication);
+    stages.stage("mirrors", "Configure nodes to pull from the registry").order(Order::Parallel).tasks(supply.mirrors);
     stages.stage("helm", "Install Helm for applications").order(Order::Parallel).tasks(supply.helm);
     let changes =
         plan.goal != ledger::Goal::Deploy || plan.actions.iter().any(|action| matches!(action, Action::Begin));

@@ -124,6 +124,7 @@ pub fn steps_after(
                 bootstrap_token: &SecretString::from("abcdef.0123456789abcdef".to_owned()),
                 templates: &templates,
                 live: (node != NodeState::Absent).then_some(&live),
+                application_registries: &[],
             };
             installing(answers, &inputs, &mut all)?;
         }

@@ -22,7 +22,7 @@ pub const DATA: ProgramFolder = ProgramFolder {
         folder => folder,
     },
     settings: "/etc/containerd/config.toml",
-    // Each plugin has a folder by its identifier.
+    // Each plugin has a directory by its identifier.
     names: "'io.containerd.*' tmpmounts",
 };
 
@@ -34,7 +34,7 @@ pub const CONTAINERD: Concern = Concern {
         followed("spec.kubernetes.nvidiaRuntime", "containerd restarts; pods keep running"),
         fixed(
             DATA.field,
-            ("the new folder would not have the images and containers", MOUNT),
+            ("the new directory would not have the images and containers", MOUNT),
             MadeWith::Settings,
             |cluster, _| (DATA.path)(cluster).to_owned(),
         ),
@@ -148,7 +148,7 @@ fn containerd_config(inputs: &Inputs) -> Result<Value, InstallError> {
                 "pinned_images": { "sandbox": inputs.image_of_release("registry.k8s.io/pause")? },
                 "registry": { "config_path": CERTS },
                 // Without it an image counts as pulled up to half a minute before its files are on the disk, and a host that
-                // loses its power meanwhile has empty ones for good.
+                // loses its power meanwhile has empty ones permanently.
                 "image_pull_with_sync_fs": true,
             },
             "io.containerd.cri.v1.runtime": {

@@ -117,7 +117,7 @@ fn refuses(cluster: &Cluster, found: &mut Refusals) {
             true,
             "spec.kubernetes.containerManager",
             &format!(
-                "Harbor needs a Docker of its own: give {} no other role, or set containerManager to containerd.",
+                "Harbor needs a dedicated Docker: give {} no other role, or set containerManager to containerd.",
                 host.name
             ),
         );

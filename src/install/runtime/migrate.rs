@@ -1,4 +1,4 @@
-//! A node that leaves Docker for containerd. What it had in Docker is gone afterwards; pods are made anew.
+//! A node that leaves Docker for containerd. What it had in Docker is gone afterwards; pods are recreated.
 
 use std::time::Duration;
 
@@ -29,7 +29,7 @@ pub fn leave_docker(cluster: &Cluster) -> Step {
     ];
     parts.extend(SERVICES.iter().rev().map(|name| Part::stopped(format!("{name}.service"))));
     parts.extend([docker::no_client(), docker::no_mounts(), folders::emptied(cluster, &DATA)]);
-    // Last of all the folder that tells that the host has had Docker.
+    // Last of all the directory that tells that the host has had Docker.
     let paths = DOCKER.leaves.paths.iter().rev();
     parts.extend(paths.map(|path| Part::Absent(Absent { path: (*path).into() })));
     Step::new("runtime/leave-docker", "Remove Docker", parts)

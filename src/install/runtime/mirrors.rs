@@ -1,6 +1,7 @@
 //! Every source registry, mirrored by the private one: containerd's `hosts.toml`.
 
 use std::collections::BTreeSet;
+use std::path::Path;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
@@ -8,7 +9,8 @@ use secrecy::{ExposeSecret, SecretString};
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use crate::cluster::names;
+use crate::bundle::Inventory;
+use crate::cluster::{Cluster, names};
 use crate::host::Step;
 use crate::host::part::{Content, Directory, File, Part};
 use crate::image::registry::RegistryAccess;
@@ -16,7 +18,7 @@ use crate::image::tls::{Identity, RegistryTls};
 use crate::install::certs::names_all;
 use crate::install::{Inputs, InstallError, registry};
 
-/// A folder for each registry.
+/// A directory for each registry.
 pub(super) const CERTS: &str = "/etc/containerd/certs.d";
 
 /// The registry that `spec.registry.registryMirrors` mirror.
@@ -54,6 +56,36 @@ pub fn mirrors(inputs: &Inputs) -> Result<Step, InstallError> {
     Ok(Step::new("runtime/mirrors", "Configure nodes to pull from the private registry", parts))
 }
 
+/// The registries that the images of a bundle are named after. Each becomes the name of a directory.
+fn sources_of(inventory: &Inventory) -> BTreeSet<&str> {
+    let sources = inventory.images.iter().filter_map(|image| image.reference.split('/').next());
+    sources.filter(|source| names::is_host_with_port(source)).collect()
+}
+
+fn is_asked_itself(cluster: &Cluster, source: &str) -> bool {
+    let registry = &cluster.spec.registry;
+    registry.auths.contains_key(source) || registry.insecure_registries.iter().any(|name| name == source)
+}
+
+/// The source registries of an application's bundle for which the platform's bundle has given the nodes no mirror.
+pub fn unmirrored(cluster: &Cluster, application: &Inventory, platform: Option<&Inventory>) -> Vec<String> {
+    let mut mirrored = platform.map(sources_of).unwrap_or_default();
+    mirrored.extend(cluster.spec.registry.remote_mirrors.keys().map(String::as_str));
+    let private = cluster.registry_name().unwrap_or_default();
+    let is_new = |source: &&str| !mirrored.contains(source) && *source != private && !is_asked_itself(cluster, source);
+    sources_of(application).into_iter().filter(is_new).map(str::to_owned).collect()
+}
+
+/// Of the files of [`mirrors`], only those for these source registries.
+pub fn mirrors_for(inputs: &Inputs, sources: &[String]) -> Result<Step, InstallError> {
+    let mut step = mirrors(inputs)?;
+    let is_wanted = |path: &str| sources.iter().any(|source| Path::new(path).starts_with(format!("{CERTS}/{source}")));
+    step.parts.retain(|part| {
+        matches!(part, Part::Directory(Directory { path, .. }) | Part::File(File { path, .. }) if is_wanted(path))
+    });
+    Ok(step)
+}
+
 fn mirrors_to(inputs: &Inputs, access: &RegistryAccess) -> Result<Vec<Part>, InstallError> {
     let cluster = inputs.cluster;
     let (private, below) = (cluster.registry_name().unwrap_or_default(), cluster.registry_folder());
@@ -79,14 +111,15 @@ fn mirrors_to(inputs: &Inputs, access: &RegistryAccess) -> Result<Vec<Part>, Ins
         },
     };
     let top = if below.is_empty() { "/v2".to_owned() } else { format!("/v2/{below}") };
-    let sources = inputs.inventory.images.iter().filter_map(|image| image.reference.split('/').next());
-    // Each becomes the name of a folder.
-    let mut sources: BTreeSet<&str> = sources.filter(|source| names::is_host_with_port(source)).collect();
+    let of_applications = inputs.application_registries.iter().map(String::as_str);
+    let of_applications = of_applications.filter(|source| !is_asked_itself(cluster, source));
+    let mut sources = sources_of(inputs.inventory);
+    sources.extend(of_applications.filter(|source| names::is_host_with_port(source)));
     sources.extend(cluster.spec.registry.remote_mirrors.keys().map(String::as_str));
     sources.remove(private.as_str());
     let mut folders: Vec<(String, String)> =
         sources.into_iter().map(|source| (source.to_owned(), format!("{top}/{}", registry::folder(source)))).collect();
-    // Images that are named by the private registry have its folder in their names.
+    // Images that are named by the private registry have its directory in their names.
     folders.push((private, "/v2".into()));
     folders.push(("_default".into(), top));
     for (source, folder) in folders {
@@ -239,6 +272,29 @@ mod tests {
     use super::*;
     use crate::install::concerns;
     use crate::plan::tests::{cluster, with_inputs};
+
+    fn files(step: Step) -> Vec<String> {
+        step.parts
+            .into_iter()
+            .filter_map(|part| if let Part::File(file) = part { Some(file.path) } else { None })
+            .collect()
+    }
+
+    #[test]
+    fn the_registry_of_a_vendor_gets_a_mirror_on_present_and_later_nodes() {
+        let (mut cluster, platform) = (cluster(), crate::plan::tests::inventory());
+        cluster.spec.registry.insecure_registries.push("site.example".into());
+        let image = |name| crate::oci::Image::new(name, crate::digest::Digest::of(b""), "", Vec::new());
+        let names = ["vendor.example:5000/shop:1", "registry.k8s.io/pause:3", "site.example/own:1"];
+        let application = Inventory { images: names.map(image).into(), ..platform.clone() };
+        let sources = unmirrored(&cluster, &application, Some(&platform));
+        let wanted = format!("{CERTS}/vendor.example:5000/hosts.toml");
+        with_inputs(&cluster, |inputs| {
+            let deploying = Inputs { inventory: &application, ..*inputs };
+            assert_eq!(files(mirrors_for(&deploying, &sources).unwrap()), [wanted.as_str()]);
+            assert!(files(mirrors(&Inputs { application_registries: &sources, ..*inputs }).unwrap()).contains(&wanted));
+        });
+    }
 
     #[test]
     fn a_template_of_the_first_release_is_rendered() {

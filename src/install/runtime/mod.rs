@@ -1,11 +1,11 @@
-//! The container runtime. Each that `kk` installs is a file of this folder, and a line of [`of`].
+//! The container runtime. Each that `kk` installs is a file of this directory, and a line of [`of`].
 
 pub mod containerd;
 pub mod docker;
 pub mod migrate;
 mod mirrors;
 
-pub use mirrors::mirrors;
+pub use mirrors::{mirrors, mirrors_for, unmirrored};
 
 use serde_json::Value;
 
@@ -95,7 +95,7 @@ fn refuses(cluster: &Cluster, found: &mut Refusals) {
     found.when(
         !registry.data_root.is_empty(),
         "spec.registry.dataRoot",
-        "set this folder with registry.containerdDataDir.",
+        "set this directory with registry.containerdDataDir.",
     );
 }
 

@@ -16,6 +16,7 @@ use crate::cluster::Cluster;
 use crate::event::{Event, Events};
 use crate::install::application;
 use crate::install::release::{HelmHome, Tools};
+use crate::install::runtime::unmirrored;
 use crate::jobs::bundle::supplies::supplies;
 use crate::jobs::installation::{self, Installation, OpenedInstallation};
 use crate::jobs::other_cluster::{self, ClientPrograms, WhichCluster};
@@ -92,8 +93,12 @@ pub async fn run(options: &AppDeployOptions, backup: Option<&Header>, events: Ev
     };
     let PlannedDeployment { plan: actions, english, spoken } = deployment::plan(&mut opened, request).await?;
 
+    let unmirrored = match &options.cluster {
+        WhichCluster::File(_) if push => unmirrored(&installation.cluster, inventory, site.installed()?.as_ref()),
+        _ => Vec::new(),
+    };
     let supply = match &options.cluster {
-        WhichCluster::File(_) => installation.with_inputs(|inputs| Supply::of(inputs, push))?,
+        WhichCluster::File(_) => installation.with_inputs(|inputs| Supply::of(inputs, push, &unmirrored))?,
         WhichCluster::Kubeconfig(_) => Supply::from_registry(images.push),
     };
     let mut plan = change(&installation.cluster, &name, supply, &actions);
@@ -104,6 +109,7 @@ pub async fn run(options: &AppDeployOptions, backup: Option<&Header>, events: Ev
     }
     let (Installation { cluster, connected, bundle, .. }, Opened { application, ledger, .. }) = (&installation, opened);
     connected.site.keep_application_inventory(bundle.inventory())?;
+    connected.site.add_application_registries(unmirrored)?;
     digest.map_or(Ok(()), |digest| connected.site.keep_application_source(&name, &digest, &source))?;
     let version = &source.bundled.spec.version;
     let about = match &approver {

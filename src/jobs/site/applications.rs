@@ -19,6 +19,8 @@ use crate::trust::receipt::DeliveryState;
 
 const FILE: &str = "applications.json";
 const IMAGES: &str = "application-images.json";
+/// The registries that nodes mirror only for applications, so that later nodes do too.
+const REGISTRIES: &str = "application-registries.json";
 /// The directory with the files and charts of deployed versions, for `kk app set`.
 const SOURCES: &str = "application-sources";
 
@@ -31,6 +33,18 @@ impl Site {
     pub fn keep_application_inventory(&self, inventory: &Inventory) -> Result<(), JobError> {
         let (delivery, json) = self.delivery(inventory, None, DeliveryState::Imported, &[])?;
         self.keep_brought(&json, &delivery.digest)
+    }
+
+    pub fn application_registries(&self) -> Result<Vec<String>, JobError> {
+        self.read(REGISTRIES)
+    }
+
+    pub fn add_application_registries(&self, registries: Vec<String>) -> Result<(), JobError> {
+        if registries.is_empty() {
+            return Ok(());
+        }
+        let all: BTreeSet<String> = self.application_registries()?.into_iter().chain(registries).collect();
+        self.write(REGISTRIES, &all)
     }
 
     /// Keeps what a deployment takes from a bundle.
@@ -69,7 +83,7 @@ impl Site {
 
     /// Copies what a ledger says; `None` after the application was deleted with its data.
     pub fn record_application(&self, name: &str, ledger: Option<&Ledger>) -> Result<(), JobError> {
-        let (mut known, mut images) = (self.applications()?, self.read::<BTreeSet<Digest>>(IMAGES)?);
+        let (mut known, mut images) = (self.applications()?, self.read::<BTreeMap<String, BTreeSet<Digest>>>(IMAGES)?);
         let earlier = known
             .remove(name)
             .unwrap_or_default()
@@ -109,7 +123,7 @@ impl Site {
     /// Digests of the bundles whose images applications need.
     pub(super) fn used_by_applications(&self) -> Result<BTreeSet<Digest>, JobError> {
         let deployed = self.applications()?.into_values().flatten().map(|one| one.digest);
-        Ok(deployed.chain(self.read::<BTreeSet<Digest>>(IMAGES)?.into_values().flatten()).collect())
+        Ok(deployed.chain(self.read::<BTreeMap<String, BTreeSet<Digest>>>(IMAGES)?.into_values().flatten()).collect())
     }
 
     /// The newest bundle of an application.
@@ -127,17 +141,17 @@ impl Site {
         self.read(FILE)
     }
 
-    fn read<T: DeserializeOwned>(&self, file: &str) -> Result<BTreeMap<String, T>, JobError> {
+    fn read<T: DeserializeOwned + Default>(&self, file: &str) -> Result<T, JobError> {
         let path = self.folder.join(file);
         let text = match disk::read_text(&path, DocumentKind::Note) {
             Ok(text) => text,
-            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(BTreeMap::new()),
+            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(T::default()),
             Err(source) => return Err(JobError::internal(format!("cannot read {}", path.display()), source)),
         };
         serde_json::from_str(&text).map_err(|source| {
             JobError::new(Kind::File, format!("{} is damaged", path.display()))
                 .because(source)
-                .hint("move it away; the next kk app deploy begins a new one")
+                .hint("move it away; the next kk app deploy creates a new one")
         })
     }
 

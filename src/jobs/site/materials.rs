@@ -17,6 +17,7 @@ pub struct Materials {
     keys: Keys,
     accounts: RegistryAccounts,
     templates: Templates,
+    application_registries: Vec<String>,
 }
 
 impl Site {
@@ -27,7 +28,12 @@ impl Site {
 
     /// With these keys.
     pub fn materials_with(&self, cluster: &Cluster, keys: Keys) -> Result<Materials, JobError> {
-        Ok(Materials { keys, accounts: self.registry_accounts(cluster)?, templates: self.templates()? })
+        Ok(Materials {
+            keys,
+            accounts: self.registry_accounts(cluster)?,
+            templates: self.templates()?,
+            application_registries: self.application_registries()?,
+        })
     }
 }
 
@@ -42,8 +48,18 @@ impl Materials {
         live: Option<&LiveCluster>,
         make: impl FnOnce(&Inputs) -> T,
     ) -> Result<T, JobError> {
-        let Self { keys, accounts: registry, templates } = self;
+        let Self { keys, accounts: registry, templates, application_registries } = self;
         let bootstrap_token = &bootstrap_token()?;
-        Ok(make(&Inputs { cluster, inventory, hosts, keys, registry, bootstrap_token, templates, live }))
+        Ok(make(&Inputs {
+            cluster,
+            inventory,
+            hosts,
+            keys,
+            registry,
+            bootstrap_token,
+            templates,
+            live,
+            application_registries,
+        }))
     }
 }

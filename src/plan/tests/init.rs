@@ -52,16 +52,7 @@ fn hosts_that_nobody_looked_at_are_no_hindrance_to_a_registry() {
     with_inputs(&cluster(), |inputs| {
         let known: BTreeMap<_, _> = inputs.hosts.iter().filter(|(host, _)| *host == "node5").collect();
         let hosts = known.into_iter().map(|(host, found)| (host.clone(), found.clone())).collect();
-        let inputs = Inputs {
-            cluster: inputs.cluster,
-            inventory: inputs.inventory,
-            hosts: &hosts,
-            keys: inputs.keys,
-            registry: inputs.registry,
-            bootstrap_token: inputs.bootstrap_token,
-            templates: inputs.templates,
-            live: None,
-        };
+        let inputs = Inputs { hosts: &hosts, live: None, ..*inputs };
         assert!(init_registry(&inputs, false).is_ok());
         assert!(init_os(&inputs).is_err());
     });

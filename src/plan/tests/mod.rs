@@ -303,6 +303,7 @@ fn with_keys<T>(
         templates: &crate::install::concerns::templates(&BTreeMap::new())
             .expect("the built-in templates are templates"),
         live,
+        application_registries: &[],
     };
     then(&inputs)
 }

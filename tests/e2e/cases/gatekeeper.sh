@@ -60,6 +60,7 @@ deploys() {
     same "the nodes of the pods" "node1 node4" "$(pods spec.nodeName | tr ' ' '\n' | sort | xargs)"
     same "the address of gatekeeper-1" "$(pods status.podIP | cut -d' ' -f2)" "$(by_port '30081/lookup?gatekeeper-1.gatekeeper-pods')"
     on node4 test -s /data0/started-1.0.0 || fail "the pod has not written to the directory of its node"
+    kk gatekeeper-status status "${reach[@]}"
     kk gatekeeper-again app deploy -a "$work/gatekeeper-1.0.0.tar.gz" "${reach[@]}" --yes
     says "$work/log/gatekeeper-again.log" 'app deploy: .* 0 changed'
 }
