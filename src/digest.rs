@@ -21,10 +21,10 @@ pub struct DigestError {
 impl Digest {
     /// The digest of bytes that are in memory already.
     pub fn of(bytes: &[u8]) -> Self {
-        Self::finished(&ring::digest::digest(&ring::digest::SHA256, bytes))
+        Self(<sha2::Sha256 as sha2::Digest>::digest(bytes).into())
     }
 
-    /// The digest of all that comes from a reader, such as a file of whatever size.
+    /// The digest of a stream of any size. Streams use *ring*, which unlike sha2 has vector code for CPUs without SHA instructions.
     pub fn of_reader(reader: impl Read) -> io::Result<Self> {
         let mut sha256 = ring::digest::Context::new(&ring::digest::SHA256);
         read_all(reader, |bytes| sha256.update(bytes))?;
@@ -132,7 +132,7 @@ impl<'de> Deserialize<'de> for Digest {
     }
 }
 
-/// A BLAKE3 digest as 64 hex digits: several times as fast to check as SHA-256 where the processor has no SHA
+/// A BLAKE3 digest as 64 hex digits: several times as fast to check as SHA-256 where the CPU has no SHA
 /// instructions, so a whole medium is verified at its own speed.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(transparent)]
@@ -217,7 +217,7 @@ mod tests {
         hasher.update(&bytes);
         let digest = Digest::of_reader(bytes.as_slice()).unwrap();
         assert_eq!((digest, digest), (Digest::of(&bytes), hasher.finish().sha256));
-        assert!(Digest::of_reader(std::fs::File::open("/").unwrap()).is_err(), "a folder has no bytes");
+        assert!(Digest::of_reader(std::fs::File::open("/").unwrap()).is_err(), "a directory has no bytes");
     }
 
     #[test]
