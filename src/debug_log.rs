@@ -23,14 +23,14 @@ struct DebugLog(Mutex<LogFile>);
 struct LogFile {
     path: PathBuf,
     file: File,
-    /// Whether it lies beside the journal of a run.
+    /// Whether it is beside the journal of a run.
     settled: bool,
 }
 
-/// Creates the file in this folder, and has all lines up to this level go there from now on.
+/// Creates the file in this directory, and has all lines up to this level go there from now on.
 ///
 /// # Errors
-/// The folder cannot be written to.
+/// The directory cannot be written to.
 pub fn begin(folder: &Path, level: LevelFilter) -> io::Result<()> {
     let format = format_description!("[year][month][day]-[hour][minute][second]");
     let time = OffsetDateTime::now_utc().format(format).unwrap_or_default();

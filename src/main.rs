@@ -1,6 +1,6 @@
 //! Parses, dispatches, exits; nothing else.
 
-/// musl's allocator makes SSH uploads about twice as dear in processor time.
+/// musl's allocator makes SSH uploads about twice as dear in CPU time.
 #[cfg(all(target_env = "musl", feature = "jemalloc"))]
 mod allocator {
     use std::alloc::System;

@@ -6,7 +6,7 @@ use std::process::Command;
 
 use clap::CommandFactory;
 
-/// A folder in which commands are run, with what they need.
+/// A directory in which commands are run, with what they need.
 struct Desk {
     folder: tempfile::TempDir,
 }

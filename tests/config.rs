@@ -280,7 +280,7 @@ fn the_samples_load() {
         filled = filled.replace(&format!("${{ADDRESS_{number}}}"), &format!("172.30.0.1{number}"));
         filled = filled.replace(&format!("${{PASSWORD_{number}}}"), "secret");
     }
-    let folder = tempfile::tempdir().expect("a folder");
+    let folder = tempfile::tempdir().expect("a directory");
     let path = folder.path().join("cluster.yaml");
     std::fs::write(&path, filled).expect("is written");
     let cluster = cluster::load(&path).unwrap_or_else(|error| panic!("{:#?}", error.details()));
@@ -314,9 +314,9 @@ fn ranges_merge_keys_and_defaults_are_resolved() {
     assert!(cluster.spec.kubesphere.enabled && cluster.spec.kubesphere.version == "v3.4.1");
 }
 
-/// A file of this text, beside the folder that keeps it.
+/// A file of this text, beside the directory that keeps it.
 fn written(text: &str) -> (tempfile::TempDir, std::path::PathBuf) {
-    let folder = tempfile::tempdir().expect("a folder");
+    let folder = tempfile::tempdir().expect("a directory");
     let path = folder.path().join("file.yaml");
     std::fs::write(&path, text).expect("is written");
     (folder, path)
@@ -462,14 +462,14 @@ fn the_commands_keep_data_and_errors_apart() {
 
     let (code, out, error) = kk(&["config", "view", "-f", &fixture("cluster-alias.yaml")]);
     assert_eq!((code, out.as_str()), (3, ""));
-    assert!(error.contains("cluster-alias.yaml:7:50: this alias names no anchor above it"), "{error}");
+    assert!(error.contains("cluster-alias.yaml:7:50: this alias refers to an undefined anchor"), "{error}");
 
     let (code, out, _) = kk(&["config", "schema", "manifest"]);
     assert_eq!(code, 0);
     let schema: serde_json::Value = serde_json::from_str(&out).expect("is JSON");
     assert_eq!(schema["title"], "ManifestFile");
 
-    let folder = tempfile::tempdir().expect("a folder");
+    let folder = tempfile::tempdir().expect("a directory");
     let file = folder.path().join("cluster.yaml");
     let file = file.to_str().expect("is text");
     assert_eq!(kk(&["create", "config", "-f", file, "--with-kubernetes", "v1.36.3"]).0, 0);

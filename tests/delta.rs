@@ -12,7 +12,7 @@ use crate::common::images::noise;
 const LARGE: usize = 300_000;
 const SMALL: usize = 40_000;
 
-/// A folder with `old.tar.gz`, which holds a large and a small file, and `manifest.yaml` with another small one.
+/// A directory with `old.tar.gz`, which holds a large and a small file, and `manifest.yaml` with another small one.
 fn world() -> TempDir {
     let folder = TempDir::new().unwrap();
     let path = folder.path();
@@ -163,7 +163,7 @@ fn a_damaged_bundle_leaves_no_trace_of_itself() {
     let error = fails(&folder, &["artifact", "import", "-a", "old.tar.gz", "--store", "store"]);
     assert!(error.contains("old.tar.gz is damaged"), "{error}");
     assert_eq!(fs::read_dir(folder.path().join("store/bundles")).unwrap().count(), 0);
-    // A folder of other things is not made a store.
+    // A directory of other things is not made a store.
     let error = fails(&folder, &["artifact", "import", "-a", "old.tar.gz", "--store", "."]);
     assert!(error.contains("is no store of kk"), "{error}");
 }

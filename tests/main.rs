@@ -1,7 +1,7 @@
 //! All tests of the program and of whole modules, as one binary: it is linked once. `cargo test --test all ssh::` runs those
 //! of a module.
 //!
-//! They share a process, so none changes its environment, its folder, its umask or what it does upon signals: that is done in
+//! They share a process, so none changes its environment, its directory, its umask or what it does upon signals: that is done in
 //! processes that a test starts.
 
 mod cli;

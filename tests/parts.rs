@@ -7,7 +7,7 @@ use tempfile::TempDir;
 
 use crate::common::command::{fails, succeeds};
 
-/// A folder with a bundle of about 300 kB, `site.tar.gz`, and an empty folder `usb`.
+/// A directory with a bundle of about 300 kB, `site.tar.gz`, and an empty directory `usb`.
 fn world() -> TempDir {
     let folder = TempDir::new().unwrap();
     let noise: Vec<u8> = (0..300_000u64).map(|at| (at.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 40) as u8).collect();
@@ -45,7 +45,7 @@ fn parts_are_read_in_place_and_joined_to_the_same_file() {
     }
     let whole = succeeds(&folder, &["artifact", "inspect", "-a", "site.tar.gz", "--output", "json"]);
     assert_eq!(succeeds(&folder, &["artifact", "inspect", "-a", "usb", "--output", "json"]), whole);
-    // From several folders, in any order, media read-only.
+    // From several directories, in any order, media read-only.
     fs::create_dir(folder.path().join("second")).unwrap();
     fs::rename(part(&folder, 2), folder.path().join("second/B.002")).unwrap();
     let missing = fails(&folder, &["artifact", "verify", "-a", "usb"]);
@@ -83,7 +83,7 @@ fn files_of_others_stay_what_they_are() {
     let folder = world();
     fs::write(part(&folder, 2), "somebody's notes").unwrap();
     let error = fails(&folder, &["artifact", "split", "-a", "site.tar.gz", "--size", "100K", "-o", "usb"]);
-    assert!(error.contains("usb/site.tar.gz.002 exists and is no part of this bundle"), "{error}");
+    assert!(error.contains("usb/site.tar.gz.002 exists and is not a part of this bundle"), "{error}");
     assert_eq!(fs::read_dir(folder.path().join("usb")).unwrap().count(), 1);
     let error = fails(&folder, &["artifact", "split", "-a", "site.tar.gz", "--size", "1K"]);
     assert!(error.contains("too small"), "{error}");

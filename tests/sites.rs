@@ -20,7 +20,7 @@ fn write(folder: &TempDir, name: &str, text: &str) {
     fs::write(folder.path().join(name), text).unwrap();
 }
 
-/// A site with this bundle, in a folder of its own inside; its receipt and its key lie outside afterwards.
+/// A site with this bundle, in a directory of its own inside; its receipt and its key lie outside afterwards.
 fn delivered(folder: &TempDir, bundle: &str) {
     write(
         folder,
@@ -57,7 +57,7 @@ fn the_guide_for_vendors() {
     // A release that was exported before there were records.
     run(&folder, "kk artifact export -m manifest.yaml -o kubekey-artifact.tar.gz");
     assert!(!folder.path().join("releases").exists());
-    assert!(fails(&folder, &["sites"]).contains("there are no records of sites in this folder"));
+    assert!(fails(&folder, &["sites"]).contains("there are no records of sites in this directory"));
     delivered(&folder, "kubekey-artifact.tar.gz");
     run(&folder, "kk sites add east-1 --key east-1.pub");
     assert!(run(&folder, "kk sites take receipt.txt").contains("a receipt of east-1"));
@@ -133,11 +133,11 @@ fn the_guide_for_vendors() {
     assert!(fs::read_to_string(folder.path().join("sites.html")).unwrap().contains("east-1"));
 
     let told = run(&folder, "kk history -f cluster.yaml --verify --receipt receipt.txt");
-    assert!(told.contains("as they were written") && told.contains("have all that it saw"), "{told}");
+    assert!(told.contains("verified as unmodified") && told.contains("have all that it saw"), "{told}");
     let journal = folder.path().join(".kk/east-1/journal/0001.jsonl");
     fs::write(&journal, fs::read_to_string(&journal).unwrap().replace("create cluster", "delete cluster")).unwrap();
     let told = fails(&folder, &["history", "-f", "cluster.yaml", "--verify", "--receipt", "receipt.txt"]);
-    assert!(told.contains("are not as they were written"), "{told}");
+    assert!(told.contains("have been modified"), "{told}");
 }
 
 /// Records may be somewhere else, and the variable that names them does not get in the way of subcommands.

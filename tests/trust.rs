@@ -10,7 +10,7 @@ use kk::bundle::Bundle;
 use kk::jobs::site::Site;
 use kk::trust::receipt::DeliveryState;
 
-/// A folder in which commands are run.
+/// A directory in which commands are run.
 struct Desk {
     folder: tempfile::TempDir,
 }
@@ -175,7 +175,7 @@ fn a_signed_bundle_is_the_same_whenever_it_was_signed_and_the_stock_tool_agrees(
         desk.refused("artifact sign -a plain.tar --key plain-key -o x.tar.gz", 2).contains("does not end with .tar")
     );
     assert!(desk.refused("artifact sign -a plain.tar --key plain-key.pub", 3).contains("public key"));
-    // Signed anew: the other signature goes.
+    // Signed again: the other signature goes.
     desk.done("artifact sign -a later.tar --key plain-key");
     desk.done("artifact verify -a later.tar --key plain-key.pub");
     desk.refused("artifact verify -a later.tar --key key.pub", 4);

@@ -47,7 +47,7 @@ pub fn run(bytes: &[u8]) {
 fn read(files: &[Vec<u8>]) {
     let run = RUNS.fetch_add(1, Ordering::Relaxed);
     let folder = std::env::temp_dir().join(format!("kk-fuzz-{}-{run}", std::process::id()));
-    fs::create_dir(&folder).expect("a folder for the parts");
+    fs::create_dir(&folder).expect("a directory for the parts");
     for (number, file) in files.iter().enumerate() {
         fs::write(folder.join(format!("{number}.tar.gz.{number:03}")), file).expect("a part");
     }

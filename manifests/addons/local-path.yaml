@@ -1,4 +1,4 @@
-about: Volumes in folders on nodes, as the default storage class
+about: Volumes in directories on nodes, as the default storage class
 namespace: kube-system
 chart: {name: local-path, version: 1.0.0}
 images:

@@ -1,4 +1,4 @@
-about: Volumes in folders of an existing NFS server
+about: Volumes in directories of an existing NFS server
 note: >-
   Set nfs.server and nfs.path in the values of the addon, and install the NFS client on every node. The latest release is of
   March 2023.

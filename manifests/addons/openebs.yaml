@@ -1,4 +1,4 @@
-about: Volumes in folders on nodes, with OpenEBS Local PV Hostpath
+about: Volumes in directories on nodes, with OpenEBS Local PV Hostpath
 note: >-
   A volume stays on the node where it was created, and has no replicas. The StorageClass is openebs-hostpath; it is not the default one.
 namespace: openebs

@@ -7,7 +7,7 @@
 "kubekey.kubesphere.io/v1alpha2.": 固定为 kubekey.kubesphere.io/v1alpha2。
 "Cluster.": 固定为 Cluster。
 "The name of an object.": 对象的名称。
-"Name of the cluster or the manifest. The folder with the site's keys and journal has this name.": 集群或清单的名称。保存现场密钥和操作日志的目录也用这个名称。
+"Name of the cluster or the manifest. The directory with the site's keys and journal has this name.": 集群或清单的名称。保存现场密钥和操作日志的目录也用这个名称。
 "Kept, but not used.": 会保留，但不使用。
 "All settings of a cluster.": 集群的全部设置。
 "The hosts, reached over SSH.": 通过 SSH 连接的主机。
@@ -30,11 +30,11 @@
 "Which hosts do what.": 每种角色由哪些主机担任。
 "How all hosts reach the API server.": 所有主机访问 API server 的入口。
 "haproxy, keepalived, kube-vip, or empty for no load balancer by kk.": haproxy、keepalived、kube-vip；留空表示 kk 不安装负载均衡。
-"A virtual address that moves between the control planes, by VRRP.": 虚拟 IP，通过 VRRP 在控制平面之间切换。
+"A virtual IP that moves between the control planes, by VRRP.": 虚拟 IP，通过 VRRP 在控制平面之间切换。
 "The same, by a lease of the API and ARP.": 同上，通过 API 的 Lease 和 ARP 切换。
 "Name of the endpoint; written to the hosts' /etc/hosts.": API 入口的域名，会写入各主机的 /etc/hosts。
 "Whether the site's DNS resolves domain.": 域名是否由现场的 DNS 解析。
-"Address of a load balancer or a virtual address. Default: the first control plane.": 负载均衡的地址，或虚拟 IP。默认为第一个控制平面。
+"Address of a load balancer or a virtual IP. Default: the first control plane.": 负载均衡的地址，或虚拟 IP。默认为第一个控制平面。
 "Port of the endpoint.": API 入口的端口。
 "Settings of kube-vip.": kube-vip 的设置。
 "ARP or BGP.": ARP 或 BGP。
@@ -90,11 +90,11 @@
 "Certificate that API servers show to etcd.": API server 访问 etcd 时出示的证书。
 "Port for clients.": 客户端端口。
 "Port for the other members.": etcd 成员之间通信的端口。
-"Folder on the members for snapshots.": 成员上存放快照的目录。
+"Directory on the members for snapshots.": 成员上存放快照的目录。
 "Minutes between two snapshots of the timer. 1440: every night at 2:00. 0: never.": 定时快照的间隔，单位为分钟。1440 表示每天凌晨 2:00；0 表示不做快照。
 "How many snapshots the timer keeps on a member.": 每个成员上保留多少个定时快照。
-"Folder for the script of the timer.": 定时快照脚本所在的目录。
-"Data folder of etcd.": etcd 的数据目录。
+"Directory for the script of the timer.": 定时快照脚本所在的目录。
+"Data directory of etcd.": etcd 的数据目录。
 "Milliseconds.": 单位为毫秒。
 "Changes between two snapshots.": 两次快照之间的变更次数。
 "Hours.": 单位为小时。
@@ -142,7 +142,7 @@
 "Local volumes with OpenEBS.": 用 OpenEBS 提供本地卷。
 "The private registry.": 私有镜像仓库。
 "registry (the distribution registry) or harbor. Default: registry.": registry（distribution 仓库）或 harbor。默认为 registry。
-"Host name of the registry, with the port if it is not 443, and the folder of all images if there is one: registry.example:5000/platform.": 镜像仓库的域名；端口不是 443 时带上端口；所有镜像都在某个目录下时带上目录：registry.example:5000/platform。
+"Host name of the registry, with the port if it is not 443, and the directory of all images if there is one: registry.example:5000/platform.": 镜像仓库的域名；端口不是 443 时带上端口；所有镜像都在某个目录下时带上目录：registry.example:5000/platform。
 "Use HTTP without TLS for the private registry. Files for KubeKey 2 have auths.*.plainHTTP instead.": 用不带 TLS 的 HTTP 访问私有镜像仓库。KubeKey 2 的文件写在 auths.*.plainHTTP 中。
 "A namespace in which every image is also available, under the last part of its name.": 每个镜像在这个命名空间下也有一份，名称取原名的最后一段。
 "Replaces the namespace of images.": 替换镜像的命名空间。
@@ -152,14 +152,14 @@
 "Registry host → its mirrors. Nodes ask them for images that the private registry does not have.": 镜像仓库域名 → 它的镜像站。私有镜像仓库里没有的镜像，节点从这里拉取。
 "A URL, or several URLs that are tried in order.": 一个 URL，或按顺序尝试的多个 URL。
 "Address of Docker's bridge.": Docker 网桥的地址。
-"Data folder of containerd, for images and containers. Default: /var/lib/containerd.": containerd 的数据目录，存放镜像和容器。默认为 /var/lib/containerd。
-"Data folder of Docker, for images and containers.": Docker 的数据目录，存放镜像和容器。
+"Data directory of containerd, for images and containers. Default: /var/lib/containerd.": containerd 的数据目录，存放镜像和容器。默认为 /var/lib/containerd。
+"Data directory of Docker, for images and containers.": Docker 的数据目录，存放镜像和容器。
 "The name of dockerDataDir and containerdDataDir in KubeKey 3.0.": KubeKey 3.0 中 dockerDataDir 和 containerdDataDir 的名称。
-"Data folder of the registry.": 镜像仓库的数据目录。
+"Data directory of the registry.": 镜像仓库的数据目录。
 "Registry host → credentials. kk pushes images with them. Nodes have another account: see pull.": 镜像仓库域名 → 账号。kk 用它推送镜像。节点使用另外的账号：见 pull。
 "Do not check the registry's certificate.": 不校验镜像仓库的证书。
 "Use HTTP without TLS.": 使用不带 TLS 的 HTTP。
-"Folder with the files of caFile, certFile and keyFile as Docker names them: ca.crt, client.cert, client.key.": 存放 caFile、certFile 和 keyFile 的目录，文件名与 Docker 的约定相同：ca.crt、client.cert、client.key。
+"Directory with the files of caFile, certFile and keyFile as Docker names them: ca.crt, client.cert, client.key.": 存放 caFile、certFile 和 keyFile 的目录，文件名与 Docker 的约定相同：ca.crt、client.cert、client.key。
 "PEM file of the CA that signed the registry's certificate.": 签发镜像仓库证书的 CA，PEM 文件。
 "PEM file of a certificate: for the registry that kk installs, the one that it presents; for another one, that of the client.": 证书的 PEM 文件：对 kk 安装的镜像仓库，是它出示的证书；对其他镜像仓库，是客户端证书。
 "PEM file of its key.": 该证书私钥的 PEM 文件。
@@ -185,14 +185,14 @@
 "An S3 bucket for images, instead of registryDataDir.": 存放镜像的 S3 存储桶，代替 registryDataDir。
 "URL of the service, such as https://s3.example:9000.": 服务的 URL，例如 https://s3.example:9000。
 "Default: us-east-1.": 默认为 us-east-1。
-"Folder in the bucket.": 存储桶中的目录。
+"Directory in the bucket.": 存储桶中的目录。
 "PEM file of the CA that signed the service's certificate.": 签发该服务证书的 CA，PEM 文件。
 "Metrics, alerts and dashboards. (kk)": 监控指标、告警和仪表盘。(kk)
 "Install Prometheus, Alertmanager, rules and dashboards, and an exporter on every host.": 安装 Prometheus、Alertmanager、告警规则和仪表盘，并在每台主机上安装 exporter。
 "prometheus, or victoriametrics for large sites. Both have the same targets, rules and dashboards.": prometheus；规模较大时可用 victoriametrics。两者的采集目标、告警规则和仪表盘相同。
 "How long metrics are kept.": 监控指标保留多久。
 "Size of the volume of each Prometheus or VictoriaMetrics.": 每个 Prometheus 或 VictoriaMetrics 的卷的大小。
-"Default: local, folders on nodes. kk installs this class too.": 默认为 local，即节点上的目录，这个 StorageClass 也由 kk 安装。
+"Default: local, directories on nodes. kk installs this class too.": 默认为 local，即节点上的目录，这个 StorageClass 也由 kk 安装。
 "Port of the web pages, on every node.": 网页的端口，每个节点上都有。
 "Receivers of alerts. Without one, alerts are only on the web pages.": 接收告警的对象。不填写时，告警只显示在网页上。
 "webhook, email, dingtalk, wecom or feishu.": webhook、email、dingtalk（钉钉）、wecom（企业微信）或 feishu（飞书）。
@@ -274,7 +274,7 @@
 "As in its Chart.yaml.": 与 Chart.yaml 中的相同。
 "As in its Chart.yaml: one version, not a range.": 与 Chart.yaml 中的相同：一个确定的版本，不能是范围。
 "Where it is published: https://charts.example.org/stable, which has an index.yaml, or oci://registry.example.org/charts, which has the chart under its name.": 发布 chart 的地址：https://charts.example.org/stable，其中有 index.yaml；或 oci://registry.example.org/charts，其中有同名的 chart。
-"Instead of repo: an archive (.tgz) or a chart folder on the exporting machine, relative to the manifest.": 代替 repo：执行导出的机器上的归档（.tgz）或 chart 目录，相对于清单文件。
+"Instead of repo: an archive (.tgz) or a chart directory on the exporting machine, relative to the manifest.": 代替 repo：执行导出的机器上的归档（.tgz）或 chart 目录，相对于清单文件。
 "SHA-256 of the archive, as hex digits. Without it, kk checks the digest in the repository's index, or that of the first download.": 归档的 SHA-256，十六进制。不填写时，kk 核对仓库 index 中的摘要，或首次下载时的摘要。
 "Addons by name, with their charts and images. kk addon catalogue lists them. (kk)": 按名称携带 addon，包括它们的 chart 和镜像。kk addon catalogue 列出可选的名称。(kk)
 "Number of the delivery. Increase it each time: a site refuses a lower number than it has. (kk)": 交付编号。每次交付都要增大：现场拒绝比已有编号更低的制品包。(kk)
@@ -304,12 +304,12 @@
 "The question, for people.": 给人看的问题。
 "The question in Chinese.": 中文的问题。
 "text, number or boolean. Without it, the type of the default.": text、number 或 boolean。不填写时与默认值的类型相同。
-"Answer of sites that give none. A setting without a default must be answered.": 现场没有回答时采用的答案。没有默认值的设置必须回答。
-"The only answers that are accepted.": 只接受这些答案。
+"Answer of sites that give none. A setting without a default must be answered.": 现场没有回答时采用的配置值。没有默认值的设置必须回答。
+"The only answers that are accepted.": 只接受这些配置值。
 "Lowest number.": 最小值。
 "Highest number.": 最大值。
-"The answer is kept in a Secret. It comes from a file of the site; without one, kk generates a password.": 答案保存在 Secret 中，从现场的文件读取；没有文件时，由 kk 生成密码。
-"The answer is the content of a file of the site, such as a licence.": 答案是现场某个文件的内容，例如许可证。
+"The answer is kept in a Secret. It comes from a file of the site; without one, kk generates a password.": 配置值保存在 Secret 中，从现场的文件读取；没有文件时，由 kk 生成密码。
+"The answer is the content of a file of the site, such as a licence.": 配置值是现场某个文件的内容，例如许可证。
 "What keeps data, such as a database. A rollback never puts an older image on a volume that a newer one has run on.": 保存数据的部分，例如数据库。更新的镜像在卷上运行过之后，回滚不会再换回旧镜像。
 "Access key that may list, read, write and delete objects.": 有权列出、读取、写入和删除对象的 Access Key。
 "An image with sh and tar that reads and writes the volumes of services for backups. Default: the image of a store.": 带有 sh 和 tar 的镜像，备份时用它读写服务的卷。默认使用数据存储的镜像。
@@ -367,9 +367,9 @@
 "Size of the volume for backups. Default: that of the store's data.": 存放备份的卷的大小。默认与该数据卷相同。
 "How long backup and migration may take, each. Default: 1h.": 备份和迁移各自最多用多久。默认为 1h。
 "Helm charts of your own.": 自己的 Helm chart。
-"Folder or archive, relative to this file.": 目录或归档，路径相对于本文件。
+"Directory or archive, relative to this file.": 目录或归档，路径相对于本文件。
 "Instead of path: where it is published, as in a manifest.": 代替 path：发布 chart 的地址，写法与清单相同。
-"A file of values beside this file. {{ name }} in it is the answer to a setting; {{ secrets }} is the name of the Secret that has the secret ones. Write {{ registry }} before the names of images: in clusters that kk did not install, it stands for the site's registry.": 本文件旁边的 values 文件。其中的 {{ 名称 }} 表示某项设置的答案；{{ secrets }} 是保存机密答案的 Secret 的名称。镜像名称前请写 {{ registry }}：在不是由 kk 安装的集群中，它表示现场的镜像仓库。
+"A file of values beside this file. {{ name }} in it is the value of a setting; {{ secrets }} is the name of the Secret that has the secret ones. Write {{ registry }} before the names of images: in clusters that kk did not install, it stands for the site's registry.": 本文件旁边的 values 文件。其中的 {{ 名称 }} 表示某项设置的配置值；{{ secrets }} 是保存机密配置值的 Secret 的名称。镜像名称前请写 {{ registry }}：在不是由 kk 安装的集群中，它表示现场的镜像仓库。
 "The services. They are installed, upgraded and rolled back together.": 服务。它们一起安装、升级和回滚。
 "A page that must answer when all is done.": 全部完成后必须能够访问的页面。
 "Path of the page.": 页面的路径。
@@ -464,7 +464,7 @@
 "Default: /metrics.": "默认为 /metrics。"
 "Default: the first TCP port of the service.": "默认为服务的第一个 TCP 端口。"
 "Directories of the node: path in the pod → path on the node, with :ro for read-only. Backups do not contain them.": "节点上的目录：Pod 中的路径 → 节点上的路径，加 :ro 表示只读。备份不包含这些目录。"
-"Files in the pods: path → a text or binary file beside the Application, or {{ name }} for the answer to a setting.": "Pod 中的文件：路径 → Application 旁的文本或二进制文件，或用 {{ name }} 引用某个设置的值。"
+"Files in the pods: path → a text or binary file beside the Application, or {{ name }} for the value of a setting.": "Pod 中的文件：路径 → Application 旁的文本或二进制文件，或用 {{ name }} 引用某个设置的值。"
 "For a setting without a default: a value that the export checks the application and its charts with.": "用于没有默认值的设置：导出时用这个值检查应用和 chart。"
 "Gives each pod a DNS name that survives restarts: web-0.web-pods, web-1.web-pods.": "给每个 Pod 一个重启后不变的 DNS 名称：web-0.web-pods、web-1.web-pods。"
 "How long the query must have a result before the alert fires, such as 5m.": "查询持续有结果多久才触发告警，例如 5m。"

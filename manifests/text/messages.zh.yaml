@@ -1,7 +1,7 @@
 # Errors, hints, warnings and findings in Chinese, by the English template that stands in the code.
 #
 # {} and {name} are the places of values, as `format!` has them. The Chinese text names the same ones, in any order; {} is the first,
-# the second, … as in the English text, and {1} names one of them. {said!} keeps a value as it is, as the output of a program; other
+# the second, … as in the English text, and {1} names one of them. {said!} keeps a value as it is, as the output of a binary; other
 # values that are sentences of this file are written in Chinese too. Spaces between Chinese and Latin letters are added where a value
 # needs them. A text that begins with a quote or a brace, or has ": " in it, needs quotes.
 #
@@ -176,7 +176,7 @@ messages:
   "A site cannot install {because}: {reason}": "现场无法安装 {because}：{reason}"
   "No chart has a Service {name} with the port {port}, which spec.check names.": "没有哪个 chart 包含 spec.check 指定的 Service {name}（端口 {port}）。"
   "The settings of {because} have more than {MOST} combinations: each answer is checked alone.": "{because} 的设置组合超过 {MOST} 种：改为逐个检查每个取值。"
-  "an image depends on the answer to {}, which has no choices": "有镜像取决于 {} 的值，但该设置没有 choices"
+  "an image depends on the value of {}, which has no choices": "有镜像取决于 {} 的值，但该设置没有 choices"
   "{reason}; if it needs a real value, give {} an example": "{reason}；如果需要真实的值，请给 {} 加上 example"
   # jobs/artifact/export/manifest_source
   "kk create application --from {path} converts it into an Application": "用 kk create application --from {path} 把它转换成 Application"
@@ -270,36 +270,36 @@ messages:
   "Check the pod network": 检查 Pod 网络
   "The pod network was not checked on {}: {reason}": "{} 上的 Pod 网络未检查：{reason}"
   # application
-  "a second document; a file of answers has one": 有第二个 YAML 文档；保存答案的文件只能有一个
+  "a second document; a settings file has one": 有第二个 YAML 文档；设置文件只能有一个
   "{name} is a secret and must not be in this file": "{name} 是保密的，不能写在这个文件里"
   "{name} is the content of a file": "{name} 是一个文件的内容"
-  "the answer to {name} {reason}": "{name} 的答案{reason}"
-  "the answer to {} {reason}": "{} 的答案{reason}"
-  "{place}: {{{{ {name} }}}} names no setting and stays as it is. Did you mean {near}?": "{place}: 没有名为 {name} 的设置，这里会保持原样。是不是想写 {near}？"
-  "{place}: {{{{ {name} }}}} names no setting and stays as it is.": "{place}: 没有名为 {name} 的设置，这里会保持原样。"
+  "the value of {name} {reason}": "{name} 的配置值{reason}"
+  "the value of {} {reason}": "{} 的配置值{reason}"
+  "{place}: {{{{ {name} }}}} is not a setting and is left unchanged. Did you mean {near}?": "{place}: 没有名为 {name} 的设置，这里会保持原样。是不是想写 {near}？"
+  "{place}: {{{{ {name} }}}} is not a setting and is left unchanged.": "{place}: 没有名为 {name} 的设置，这里会保持原样。"
   "{}: the application has no setting {name}. Did you mean {near}?": "{}: 应用没有名为 {name} 的设置。是不是想写 {near}？"
   "{}: the application has no setting {name} any more.": "{}: 应用已没有名为 {name} 的设置。"
-  "{path} is taken as it is: answers cannot be used there": "{path} 按原样使用：不能引用答案"
+  "{path} is used unchanged: settings cannot be used there": "{path} 按原样使用：不能引用配置值"
   "write one such as \"0 3 * * *\": minute, hour, day, month, weekday": "写法如 \"0 3 * * *\"：分、时、日、月、星期"
   "write backup with store, run and restore": 请写 backup，包括 store、run 和 restore
-  "must be a whole number": 必须是整数
+  "must be an integer": 必须是整数
   "must be at least {min}": 不能小于 {min}
   "must be at most {high}": 不能大于 {high}
   "must be from {min} to {max}": 必须在 {min} 到 {max} 之间
   "must be one of {}": 只能是 {} 之一
   "must be true or false": 必须是 true 或 false
-  "write it into a file of its own, and {name}: {{file: FILE}} here": "请把它写进单独的文件，这里写 {name}: {{file: 文件}}"
-  "{name} is no secret and no file: write the answer itself": "{name} 既不保密也不是文件：请直接写答案"
+  "put it into a separate file, and write {name}: {{file: FILE}} here": "请把它写进单独的文件，这里写 {name}: {{file: 文件}}"
+  "{name} is neither a secret nor a file: write the value itself": "{name} 既不保密也不是文件：请直接写配置值"
   "a second document of kind {kind:?}; a file holds one Application": 有第二个 kind 为 {kind} 的 YAML 文档；一个文件只能有一个 Application
   "a release of the application has the name \"stores\" already": 应用已有名为 "stores" 的 release
   "a service with a schedule cannot have a volume of its own": 定时运行的服务不能有自己的卷
   "a store has the name {name:?} too": stores 里也有名为 {name} 的一项
-  "an image cannot depend on an answer": 镜像不能由答案决定
+  "an image cannot depend on a setting": 镜像不能由配置值决定
   "another setting has the name {:?}": 已有名为 {} 的设置
   "back: command needs the command in backRun": "back: command 需要在 backRun 里写命令"
   "back: restore needs a backup": "back: restore 需要 backup"
   "back: restore needs the command that restores the backup": "back: restore 需要恢复备份的命令"
-  "compatible, command, restore or never: what it takes to go back is decided now, and not at night": "请写 compatible、command、restore 或 never：怎样回滚要现在决定，而不是出了故障再想"
+  "write compatible, command, restore or never to define how the migration is rolled back": "请写 compatible、command、restore 或 never：怎样回滚要现在决定，而不是出了故障再想"
   "leave the default out: kk generates a password for each site": 请去掉默认值：kk 会为每个现场生成密码
   "letters, digits and \"_\", a letter first": 只能用字母、数字和 "_"，以字母开头
   "the application has neither services nor charts": 应用既没有 services 也没有 charts
@@ -310,40 +310,40 @@ messages:
   "write one such as 10Gi": 写法如 10Gi
   "write one such as 2026.12.0": 写法如 2026.12.0
   "write them as \">=1.33\"": 写法如 ">=1.33"
-  "{:?} cannot be a name here": "{} 不能用作这里的名称"
-  "{version:?} cannot be a version of {program}": "{version} 不是 {program} 的版本"
-  "{:?} is not a version": "{} 不是版本号"
-  "{name:?} cannot be a name here": "{name} 不能用作这里的名称"
-  "{name:?} cannot be the name of an environment variable": "{name} 不能用作环境变量的名称"
+  "invalid name {:?}": "{} 不能用作这里的名称"
+  "invalid {program} version {version:?}": "{version} 不是 {program} 的版本"
+  "invalid version {:?}": "{} 不是版本号"
+  "invalid name {name:?}": "{name} 不能用作这里的名称"
+  "invalid environment variable name {name:?}": "{name} 不能用作环境变量的名称"
   "{name} is a secret, and everybody in the cluster can read {path}": "{name} 是保密的，而 {path} 在集群里人人可读"
-  "{path} does not say how to go back": "{path} 没有写明怎样回滚"
+  "{path} does not define a rollback": "{path} 没有写明怎样回滚"
   "{path} has no command": "{path} 没有命令"
   "{path} has no image": "{path} 没有镜像"
-  "{path} has no port to which it could lead": "{path} 没有可以指向的端口"
-  "{wanted:?} names no versions": "{wanted} 不是版本范围"
-  "{{{{ {name} }}}} names no setting": "没有名为 {name} 的设置"
+  "{path} has no port to forward to": "{path} 没有可以指向的端口"
+  "invalid version range {wanted:?}": "{wanted} 不是版本范围"
+  "{{{{ {name} }}}} is not a setting": "没有名为 {name} 的设置"
   "{} is a secret, and its default would be the same at all sites": "{} 是保密的，写了默认值就会在所有现场都一样"
-  "These still need an answer in {path}: {}.": "{path} 中还有问题没有回答：{}。"
+  "These settings still need a value in {path}: {}.": "{path} 中还有问题没有回答：{}。"
   "another addon has the name {:?} in the same namespace": 同一个 namespace 里已有名为 {} 的 addon
   "install the same chart twice under two names, or in two namespaces": 同一个 chart 装两份时，请使用不同的名称或不同的 namespace
   "it needs Kubernetes {}, and the cluster has {}": 需要 Kubernetes {}，集群是 {}
   "it needs the addon {addon}, which is not installed": 需要 addon {addon}，但没有安装
-  "it needs {nodes} nodes that are ready and take pods, and the cluster has {there}": 需要 {nodes} 个就绪且可调度的节点，集群只有 {there} 个
+  "it needs {nodes} ready, schedulable nodes, and the cluster has {there}": 需要 {nodes} 个就绪且可调度的节点，集群只有 {there} 个
   "The application needs {nodes} nodes that are ready, and the account of the kubeconfig may not see nodes.": 应用需要 {nodes} 个就绪的节点，而 kubeconfig 的账号无权查看节点。
   "The application needs {addons}, and the account of the kubeconfig may not see what is installed in other namespaces.": 应用需要 {addons}，而 kubeconfig 的账号无权查看其他命名空间里安装了什么。
   "the account of the kubeconfig needs the ClusterRole admin in the application's namespace": kubeconfig 的账号需要应用命名空间里的 ClusterRole admin
-  "name the registry that the cluster's nodes pull from: --registry HOST[:PORT][/FOLDER]": 请指定集群节点拉取镜像的仓库：--registry 主机[:端口][/目录]
-  "--skip-push-images and --keep-image-names do without one: every node has the images then": 如果每个节点都已有镜像，可以用 --skip-push-images 和 --keep-image-names 代替
+  "name the registry that the cluster's nodes pull from: --registry HOST[:PORT][/PATH]": 请指定集群节点拉取镜像的仓库：--registry 主机[:端口][/目录]
+  "no registry is needed with --skip-push-images and --keep-image-names, if every node already has the images": 如果每个节点都已有镜像，可以用 --skip-push-images 和 --keep-image-names 代替
   "the bundle lacks the image {image}": 制品包缺少镜像 {image}
-  "kk cannot tell which images the chart {} names: {said}": kk 无法确定 chart {} 引用了哪些镜像：{said}
+  "cannot determine the images of the chart {}: {said}": kk 无法确定 chart {} 引用了哪些镜像：{said}
   "charts of the application name images that are not in the site's registry; nothing was changed": 应用的 chart 引用了现场镜像仓库以外的镜像；没有做任何改动
   "the vendor writes {{{{ {REGISTRY} }}}} before the names of images in the file of values; --keep-image-names is for clusters whose nodes have mirrors": 供应商需要在 values 文件里的镜像名称前写 {{{{ {REGISTRY} }}}}；如果节点已配置镜像加速，可以用 --keep-image-names
   "kk connects to the API server and to nothing else. A kubeconfig with the token of a ServiceAccount always works": kk 只连接 API server。使用 ServiceAccount 的 token 的 kubeconfig 总是可以用的
   "it names a proxy-url, and kk uses no proxy": 它指定了 proxy-url，而 kk 不使用代理
   "this machine has no {name}": 本机没有 {name}
-  "kk app deploy brings it from the bundle of the application, if it was exported for this machine's architecture": 如果应用的制品包包含本机的架构，kk app deploy 会从中取得
-  "{} lets no programs be run": "{} 不允许运行程序"
-  "copy the kubeconfig into a folder of another disk": 请把 kubeconfig 复制到另一个磁盘的目录里
+  "kk app deploy installs it from the application's bundle, if that was exported for this machine's architecture": 如果应用的制品包包含本机的架构，kk app deploy 会从中取得
+  "{} does not allow running binaries": "{} 不允许运行程序"
+  "copy the kubeconfig into a directory of another disk": 请把 kubeconfig 复制到另一个磁盘的目录里
   "Without --key, kk accepts unsigned bundles for {}, and refused them before.": 没有 --key，kk 会接受 {} 的未签名制品包，而之前会拒绝。
   "{name} is a store, and each of its pods would have a volume with other data": "{name} 是保存数据的服务，多个 Pod 的卷里会是不同的数据"
   "{name} has {now}, and its base is release {then}: sites that have the base would refuse it": "{name} 的交付编号是 {now}，而基础包是 {then}：已有基础包的现场会拒绝它"
@@ -351,9 +351,9 @@ messages:
   "release {now}": "{now}"
   "write release: {} into the file": "请在文件里写 release: {}"
   "port {number} of the nodes, for {service}, belongs to the Service {owner} in the namespace {namespace}": "{service} 要用的节点端口 {number} 已被命名空间 {namespace} 里的 Service {owner} 占用"
-  "the volume of {name} is of the StorageClass {class} and cannot become another one's: keep the StorageClass": "{name} 的卷属于 StorageClass {class}，不能改成别的：请保持原来的 StorageClass"
-  "the volume of {name} has {} and cannot become smaller: keep the size": "{name} 的卷是 {}，不能缩小：请保持原来的大小"
-  "the volume of {name} has {} and cannot become {}: volumes of the StorageClass {class} do not grow": "{name} 的卷是 {}，不能改成 {}：StorageClass {class} 的卷不能扩容"
+  "the volume of {name} has the StorageClass {class}, which cannot be changed": "{name} 的卷属于 StorageClass {class}，不能改成别的：请保持原来的 StorageClass"
+  "the volume of {name} has {} and cannot shrink: keep the size": "{name} 的卷是 {}，不能缩小：请保持原来的大小"
+  "the volume of {name} has {} and cannot be resized to {}: the StorageClass {class} does not allow volume expansion": "{name} 的卷是 {}，不能改成 {}：StorageClass {class} 的卷不能扩容"
   "{service} has the address {address}, and the cluster has no ingress controller": "{service} 设置了地址 {address}，但集群没有 Ingress 控制器"
   "{service} keeps data in the StorageClass {class}, which the cluster does not have": "{service} 要把数据保存在 StorageClass {class} 里，但集群没有它"
   "{service} keeps data, and the cluster has no default StorageClass": "{service} 需要保存数据，但集群没有默认 StorageClass"
@@ -362,14 +362,14 @@ messages:
   "its signature {} cannot be read": 无法读取它的签名 {}
   "save the plan with --save-plan plan.json, have it signed, and run it with --plan plan.json": 请用 --save-plan plan.json 保存计划，由审批人签名，再用 --plan plan.json 执行
   "the approver signs it with ssh-keygen -Y sign -n kk-plan -f KEY plan.json": 审批人用 ssh-keygen -Y sign -n kk-plan -f KEY plan.json 签名
-  "{signer} is none of spec.approval.keys": "{signer} 不在 spec.approval.keys 里"
-  "{} asks for approval of this change; nothing was changed": "{} 要求这项改动经过审批；没有做任何改动"
+  "{signer} is not in spec.approval.keys": "{signer} 不在 spec.approval.keys 里"
+  "{} requires approval of this change; nothing was changed": "{} 要求这项改动经过审批；没有做任何改动"
   "{} is not approved: {reason}; nothing was changed": "{} 没有通过审批：{reason}；没有做任何改动"
   "kk create cluster and kk upgrade install what it has; kk artifact export -m APPLICATION packs one": 它的内容请用 kk create cluster 或 kk upgrade 安装；kk artifact export -m APPLICATION 可以打包应用
   "the bundle lacks the chart {} {}": 制品包里没有 chart {} {}
   "the bundle {} has no application": 制品包 {} 里没有应用
   "{path} of the bundle is larger than {} MiB": 制品包中的 {path} 超过 {} MiB
-  "{path} of the bundle is no text": 制品包中的 {path} 不是文本
+  "{path} of the bundle is not text": 制品包中的 {path} 不是文本
   "name the bundle with the application: -a FILE": 请用 -a 文件 指定包含应用的制品包
   "kk app rollback {name} tries it again": 请用 kk app rollback {name} 再试一次
   "name one in spec.registry.privateRegistry, or add --skip-push-images if every node has the images": 请在 spec.registry.privateRegistry 中指定镜像仓库；如果每个节点都已有镜像，加 --skip-push-images
@@ -378,12 +378,12 @@ messages:
   "kk app list shows the applications": kk app list 可以列出应用
   "lower-case letters, digits and \"-\", at most {LONGEST_NAME} of them": 只能用小写字母、数字和 "-"，最多 {LONGEST_NAME} 个字符
   "there is no application {name} on this cluster": 集群上没有名为 {name} 的应用
-  "{name:?} cannot be the name of an application": "{name} 不能用作应用的名称"
+  "invalid application name {name:?}": "{name} 不能用作应用的名称"
   "the application's objects cannot be packed": 无法打包应用的对象
   "kk app config asks these questions, and writes the file": kk app config 会询问这些问题，并写好文件
-  "{} does not answer all questions of the application; nothing was changed": "{} 没有回答应用的全部问题；没有做任何改动"
+  "{} lacks required settings of the application; nothing was changed": "{} 没有回答应用的全部问题；没有做任何改动"
   "the application cannot be written": 无法写入应用
-  "move it away; the next kk app deploy begins a new one": 请把它移走；下次执行 kk app deploy 会新建
+  "move it away; the next kk app deploy creates a new one": 请把它移走；下次执行 kk app deploy 会新建
   "the site's applications cannot be written": 无法写入现场的应用记录
   # application: backups
   "a backup needs the command that restores it": 备份必须有对应的恢复命令
@@ -480,7 +480,7 @@ messages:
   "name the key of the site that took the backup with --backup-key FILE": 请用 --backup-key FILE 指定创建该备份的现场的密钥
   "restore a backup from outside the cluster": 请恢复集群之外的备份
   "the backup contains {key}, and the deployed version cannot restore that; nothing was changed": 备份包含 {key}，已部署的版本无法恢复它；没有做任何改动
-  "the backup is of the product {found}, not of {wanted}; nothing was changed": 这是产品 {found} 的备份，不是 {wanted} 的；没有做任何改动
+  "the backup belongs to the product {found}, not to {wanted}; nothing was changed": 这是产品 {found} 的备份，不是 {wanted} 的；没有做任何改动
   "the backup {id} was on the volume {}, which is lost": 备份 {id} 所在的卷 {} 已丢失
   "the backup {location} cannot be restored; nothing was changed": 无法恢复备份 {location}；没有做任何改动
   "the backup {wanted} is on the volumes of {name}, and cannot be restored into another application": 备份 {wanted} 在 {name} 的卷上，不能恢复到其他应用
@@ -568,7 +568,7 @@ messages:
   "the volume {shown} is not bound": 卷 {shown} 尚未绑定
   "{} of {workload} is a directory of the host": "{workload} 的 {} 是主机上的目录"
   "not ready within {} s: {}": "{} 秒内没有就绪：{}"
-  "these have not ended within {} s, and may still write": 以下对象没有在 {} 秒内结束，可能仍在写入
+  "these have not stopped within {} s, and may still write": 以下对象没有在 {} 秒内结束，可能仍在写入
   "{} of {} has not answered within {} s": "{1} 的 {0} 在 {2} 秒内没有响应"
   "a restore has not finished, and the data is incomplete": 恢复尚未完成，数据不完整
   "a store was initialized with another value of {setting}, and the vendor provides no command to change it": 数据存储初始化时 {setting} 使用的是另一个值，供应商没有提供修改它的命令
@@ -618,14 +618,14 @@ messages:
   "Wait for the stores": 等待数据存储就绪
   # jobs
   "give each host its new address first, then write the same addresses into the cluster file": 请先给每台主机配置新地址，再把同样的地址写入集群配置文件
-  "{} does not fit the hosts; nothing was changed": "{} 与主机不符；没有做任何改动"
+  "{} does not match the hosts; nothing was changed": "{} 与主机不符；没有做任何改动"
   "{}: no interface of the host has the address {address}": "{}: 主机的网卡上没有地址 {address}"
-  "{}: {} leads to the host {other}": "{}: {} 对应的是主机 {other}"
-  "copy the whole .kk folder from the machine that the cluster was installed from": 请从安装集群的机器上复制整个 .kk 目录
-  "etcd cannot go on at the new addresses; nothing was changed": etcd 无法用新地址继续运行；没有做任何改动
+  "{}: {} is the address of the host {other}": "{}: {} 对应的是主机 {other}"
+  "copy the whole .kk directory from the machine that the cluster was installed from": 请从安装集群的机器上复制整个 .kk 目录
+  "etcd cannot continue at the new addresses; nothing was changed": etcd 无法用新地址继续运行；没有做任何改动
   "kk etcd status shows the state of each member; if their data is lost, restore a snapshot with kk etcd restore": 用 kk etcd status 查看每个成员的状态；如果数据已经丢失，请用 kk etcd restore 恢复快照
   "the cluster answers at its new addresses, but {} also changes settings that a running cluster cannot change": 集群已经可以用新地址访问，但 {} 还修改了运行中的集群不能改变的设置
-  "the site has no record of what was installed": 现场没有安装内容的记录
+  "the .kk directory has no record of what was installed": 现场没有安装内容的记录
   "the state of etcd on {host} cannot be read; nothing was changed": 无法读取 {host} 上 etcd 的状态；没有做任何改动
   "the state of some hosts cannot be read": 无法读取部分主机的状态
   "the values of {} cannot be read on {lead}": 无法在 {lead} 上读取 {} 的 values
@@ -649,7 +649,7 @@ messages:
   "The next kk create cluster again installs {name} as in the cluster file and its bundle. Change the file to keep this revision.": 下次执行 kk create cluster 时，会按集群配置文件和制品包重新安装 {name}。要保留当前修订版本，请修改集群配置文件。
   "{} is at revision {} and has no earlier revision": "{} 处于修订版本 {}，没有更早的修订版本"
   "adopt the cluster with a bundle of the release that it runs, then upgrade it": 请先用与集群版本相同的制品包纳管集群，再升级
-  "export a bundle with a later patch release of the running etcd: spec.components.etcd of the manifest": 请导出包含当前 etcd 小版本更高补丁版本的制品包：清单的 spec.components.etcd
+  "export a bundle with a later patch release of the running etcd: spec.components.etcd of the manifest": 请导出包含当前 etcd 次版本更高补丁版本的制品包：清单的 spec.components.etcd
   "it is not a node of a cluster": 它不是集群的节点
   "it runs Kubernetes {}, but the bundle has {wanted}": 它运行的是 Kubernetes {}，但制品包里是 {wanted}
   "it runs etcd {version}, but the bundle has {wanted}": 它运行的是 etcd {version}，但制品包里是 {wanted}
@@ -663,7 +663,7 @@ messages:
   "it runs Docker {version}, but the bundle has {wanted}": 它运行的是 Docker {version}，但制品包里是 {wanted}
   "export a bundle with the running release of Docker: spec.components.containerRuntimes of the manifest": 请导出包含当前 Docker 版本的制品包：清单的 spec.components.containerRuntimes
   "its Docker keeps its data in {data}": 它的 Docker 数据位于 {data}
-  "name that folder as spec.registry.dockerDataDir": 把这个目录写入 spec.registry.dockerDataDir
+  "name that directory as spec.registry.dockerDataDir": 把这个目录写入 spec.registry.dockerDataDir
   "its Docker has the storage driver {storage_driver}, not overlay2": 它的 Docker 使用的存储驱动是 {storage_driver}，不是 overlay2
   "its Docker does not use containerd.service": 它的 Docker 没有使用 containerd.service
   "containers run in Docker that are not pods: {others}": Docker 里还有不属于 Pod 的容器在运行：{others}
@@ -672,7 +672,7 @@ messages:
   "its node name is {}": 它的节点名称是 {}
   "kk signs the certificates of new nodes and etcd members itself. Copy the CA keys to /etc/kubernetes/pki": 新节点和 etcd 成员的证书由 kk 签发。请把 CA 的私钥复制到 /etc/kubernetes/pki
   "move the node to containerd first: drain it, and let its kubelet use containerd's socket": 请先把该节点迁移到 containerd：排空节点，再让 kubelet 使用 containerd 的 socket
-  "name that folder as spec.etcd.dataDir": 把这个目录写入 spec.etcd.dataDir
+  "name that directory as spec.etcd.dataDir": 把这个目录写入 spec.etcd.dataDir
   "name the members of etcd in spec.roleGroups.etcd, or set spec.etcd.type: kubeadm": "在 spec.roleGroups.etcd 中列出 etcd 成员，或设置 spec.etcd.type: kubeadm"
   "no etcd runs there": 那里没有运行 etcd
   "remove it from the file now, and add it later with kk add nodes": 请先从集群配置文件中删除它，以后再用 kk add nodes 添加
@@ -689,7 +689,7 @@ messages:
   "cannot be started: {error}": 无法启动：{error}
   "did not answer within {} seconds": "{} 秒内没有响应"
   "is not installed": 没有安装
-  "is not the name of a program": 不是程序名称
+  "is not the name of a binary": 不是程序名称
   "packages of": 软件包，用于
   "chart {}: {error}": chart {}：{error}
   "kk has no chart {}": kk 没有内置 chart {}
@@ -706,18 +706,18 @@ messages:
   "the file \"{}\" would be among the files of the component with that name": 文件 "{}" 会与同名组件的文件混在一起
   "there is no {shown}": "{shown} 不存在"
   "{:?} cannot be a path in a bundle: {reason}": "{} 不能作为制品包内的路径：{reason}"
-  "{folder:?} is the path of a file, and a folder of {path:?}: it cannot be both": "{folder} 既是一个文件的路径，又是 {path} 所在的目录"
+  "{folder:?} is the path of a file, and a directory of {path:?}: it cannot be both": "{folder} 既是一个文件的路径，又是 {path} 所在的目录"
   "{shown} cannot be packed: {error}": 无法打包 {shown}：{error}
   "{shown} is not this chart: {}": "{shown} 不是这个 chart：{}"
   "{} is listed twice": "{} 重复列出"
   "it is larger than {} MiB": 它大于 {} MiB
   "the registry has an index of images there, not a chart": 镜像仓库中该地址是多架构镜像的 index，不是 chart
-  "the registry has something else than a chart there": 镜像仓库中该地址不是 chart
+  "the registry has an artifact there that is not a chart": 镜像仓库中该地址不是 chart
   " and {} to be copied": ，复制 {}
-  "Free some space there, or set KK_CACHE to a folder on another disk.": 请清理磁盘空间，或把 KK_CACHE 设为其他磁盘上的目录。
+  "Free some space there, or set KK_CACHE to a directory on another disk.": 请清理磁盘空间，或把 KK_CACHE 设为其他磁盘上的目录。
   "Run the same command again: it continues with what has been downloaded.": 请重新执行同一条命令：已下载的内容不会重新下载。
   "Upstream has other content than {} recorded. Find out why before you accept it with --update-lock.": 上游内容与 {} 中的记录不同。请先查明原因，再用 --update-lock 接受。
-  "not everything could be downloaded": 部分内容无法下载
+  "some downloads failed": 部分内容无法下载
   "{} must be downloaded{copied}, but {folder} has only {} free": 需要下载 {}{copied}，但 {folder} 只剩 {}
   "{}: its digest and size are not published, so it is downloaded.": "{}: 没有公布摘要和大小，因此需要下载。"
   "{}: the download is not this chart: {}": "{}: 下载的内容不是这个 chart：{}"
@@ -729,17 +729,17 @@ messages:
   "the inventory cannot be written": 无法写入内容清单
   "the lock cannot be written": 无法写入锁文件
   "the manifest cannot be written without its secrets": 无法写入去除敏感信息后的清单
-  "Free some space there, or name another place with -o.": 请清理磁盘空间，或用 -o 指定其他位置。
-  "Free some space there, or set KK_CACHE to a folder on another disk. --no-cache needs no more space than the bundle.": 请清理磁盘空间，或把 KK_CACHE 设为其他磁盘上的目录。加 --no-cache 时，占用的空间不超过制品包本身。
+  "Free some space there, or choose another path with -o.": 请清理磁盘空间，或用 -o 指定其他位置。
+  "Free some space there, or set KK_CACHE to a directory on another disk. --no-cache needs no more space than the bundle.": 请清理磁盘空间，或把 KK_CACHE 设为其他磁盘上的目录。加 --no-cache 时，占用的空间不超过制品包本身。
   "the bundle": 制品包
   "what is downloaded": 下载内容
   "what is downloaded and for the bundle": 下载内容和制品包
   "{} has {free} left, and at least {least} are needed there for {what}": "{} 只剩 {free}，而{what}至少需要 {least}"
   "{} is listed twice, with different architectures": "{} 重复列出，且架构不同"
   "the export was interrupted": 导出被中断
-  "kk {version} for {arch} is not this program ({OWN_VERSION} for {}): name its file with --kk {arch}=PATH": "{arch} 的 kk {version} 不是当前程序（{} 的 {OWN_VERSION}）：请用 --kk {arch}=路径 指定文件"
-  "{path} is packed as kk for {arch}, and is no Linux program for {arch}. Alerts to chat groups and nodes with Docker will not work. Name the right file with --kk {arch}=PATH.": "{path} 被打包为 {arch} 的 kk，但它不是 {arch} 的 Linux 程序。群聊告警和使用 Docker 的节点将无法工作。请用 --kk {arch}=路径 指定正确的文件。"
-  "{path} is packed as kk for {arch}, and is not a static program. Alerts to chat groups will not work, and hosts may lack its libraries. Name the program of a release with --kk {arch}=PATH, or build kk for a musl target.": "{path} 被打包为 {arch} 的 kk，但它不是静态链接的程序。群聊告警将无法工作，主机上也可能缺少它依赖的库。请用 --kk {arch}=路径 指定发布版的程序，或者用 musl 目标编译 kk。"
+  "kk {version} for {arch} is not this binary ({OWN_VERSION} for {}): specify its file with --kk {arch}=PATH": "{arch} 的 kk {version} 不是当前程序（{} 的 {OWN_VERSION}）：请用 --kk {arch}=路径 指定文件"
+  "{path} is packed as kk for {arch}, but is not a Linux binary for {arch}. Alerts to chat groups and nodes with Docker will not work. Specify the right file with --kk {arch}=PATH.": "{path} 被打包为 {arch} 的 kk，但它不是 {arch} 的 Linux 程序。群聊告警和使用 Docker 的节点将无法工作。请用 --kk {arch}=路径 指定正确的文件。"
+  "{path} is packed as kk for {arch}, but is not a static binary. Alerts to chat groups will not work, and hosts may lack its libraries. Specify a release binary with --kk {arch}=PATH, or build kk for a musl target.": "{path} 被打包为 {arch} 的 kk，但它不是静态链接的程序。群聊告警将无法工作，主机上也可能缺少它依赖的库。请用 --kk {arch}=路径 指定发布版的程序，或者用 musl 目标编译 kk。"
   "kk {version} for {arch}: {} cannot be packed: {error}": "{arch} 的 kk {version}：无法打包 {}：{error}"
   "chart {} {}": chart {} {}
   "component {} {} for {}": "{2} 的组件 {0} {1}"
@@ -757,10 +757,10 @@ messages:
   "the export cannot continue": 导出无法继续
   "{what} It is downloaded again.": "{what}将重新下载。"
   "the image of kk cannot be made": 无法生成 kk 的镜像
-  "the program kk for {arch} is not here, so its image cannot be made": 本机没有 {arch} 的 kk 程序，无法生成它的镜像
-  "Free some space, or name another place with -o. Everything is downloaded already.": 请清理磁盘空间，或用 -o 指定其他位置。所有内容都已下载。
-  "Name another place with -o. Everything is downloaded already.": 请用 -o 指定其他位置。所有内容都已下载。
-  "The disk of the cache returns wrong data. Set KK_CACHE to a folder on another disk.": 缓存所在的磁盘返回了错误的数据。请把 KK_CACHE 设为其他磁盘上的目录。
+  "there is no kk binary for {arch}, so its image cannot be built": 本机没有 {arch} 的 kk 程序，无法生成它的镜像
+  "Free some space, or choose another path with -o. Everything is downloaded already.": 请清理磁盘空间，或用 -o 指定其他位置。所有内容都已下载。
+  "Choose another path with -o. Everything is downloaded already.": 请用 -o 指定其他位置。所有内容都已下载。
+  "The disk of the cache returns wrong data. Set KK_CACHE to a directory on another disk.": 缓存所在的磁盘返回了错误的数据。请把 KK_CACHE 设为其他磁盘上的目录。
   "the bundle cannot be flushed to its medium": 无法把制品包写入介质
   "the bundle cannot be written": 无法写入制品包
   "name an ISO image with a package repository, or a set that kk artifact packages build has made": 请指定包含软件源的 ISO 镜像，或 kk artifact packages build 生成的软件包集合
@@ -775,14 +775,14 @@ messages:
   "the lock {} cannot be used": 无法使用锁文件 {}
   "{error}. If that is enough, write {{name: {image}, arches: [{}]}}": "{error}。如果这些架构已经够用，请写成 {{name: {image}, arches: [{}]}}"
   "{named}: {url} is a checksum file without one for {file}": "{named}: 校验和文件 {url} 中没有 {file}"
-  "{} is no file": "{} 不是文件"
+  "{} is not a file": "{} 不是文件"
   "{} of {all} components, images and files are not available": "{all} 个组件、镜像和文件中，有 {} 个无法获取"
-  "{} {} for {} has no checksum file at {url}: the digest of the download is taken.": "{2} 的 {0} {1} 在 {url} 没有校验和文件，将使用下载内容的摘要。"
-  "{}: nothing but charts comes from {source}": "{}: {source} 只能提供 chart"
+  "{} {} for {} has no checksum file at {url}: using the digest of the download.": "{2} 的 {0} {1} 在 {url} 没有校验和文件，将使用下载内容的摘要。"
+  "{}: only charts are available from {source}": "{}: {source} 只能提供 chart"
   "the built-in catalog cannot be read": 无法读取内置的组件目录
   "the catalog {} cannot be read": 无法读取组件目录 {}
   "the catalog {} cannot be used": 无法使用组件目录 {}
-  "{} is not a folder to write a bundle to": "{} 不是可以写入制品包的目录"
+  "{} is not a directory to write a bundle to": "{} 不是可以写入制品包的目录"
   "the manifest {} cannot be read": 无法读取清单 {}
   "the manifest {} names an unknown addon": 清单 {} 中有未知的 addon
   "Kubernetes distribution \"{other}\" cannot be packed: kubernetes and k3s can": 不支持打包 Kubernetes 发行版 "{other}"：只支持 kubernetes 和 k3s
@@ -792,23 +792,23 @@ messages:
   "spec.arches: {error}": spec.arches：{error}
   "the manifest has entries that cannot be exported": 清单中有无法导出的内容
   "{message}. Only the first is packed.": "{message}。只打包第一个。"
-  "{program} needs {needed}, which the manifest does not name: taking {version}.": "{program} 需要 {needed}，但清单中没有：将使用 {version}。"
+  "{program} needs {needed}, which is not in the manifest: using {version}.": "{program} 需要 {needed}，但清单中没有：将使用 {version}。"
   "kk artifact images list shows the images of the bundle": kk artifact images list 列出制品包里的镜像
   "no image of the bundle is named {pattern}": 制品包里没有名为 {pattern} 的镜像
   "the bundle does not have all the named images": 制品包里缺少部分指定的镜像
-  "a registry is named without a login or digest: there is an @ in it": 镜像仓库地址不能包含账号或摘要：其中有 @
+  "a registry address must not contain credentials or a digest: it has an @": 镜像仓库地址不能包含账号或摘要：其中有 @
   "Name the registry in a cluster file, with certFile and keyFile in spec.registry.auths, and push with -f.": 在集群配置文件的 spec.registry.auths 中为该镜像仓库写明 certFile 和 keyFile，然后用 -f 推送。
   "--username and --password-file log in; so does docker login": 请用 --username 和 --password-file 登录，或先执行 docker login
   "cannot read {}": 无法读取 {}
   "name one in spec.registry.privateRegistry, or push with --to": 请在 spec.registry.privateRegistry 中填写，或用 --to 指定
   "with --allow-host": 请加 --allow-host
-  "write HOST[:PORT][/FOLDER], without a scheme; --plain-http uses HTTP": 请写成 主机[:端口][/目录]，不带协议；加 --plain-http 使用 HTTP
+  "write HOST[:PORT][/PATH], without a scheme; --plain-http uses HTTP": 请写成 主机[:端口][/目录]，不带协议；加 --plain-http 使用 HTTP
   "{} is not a registry": "{} 不是镜像仓库地址"
   "{} names no registry": "{} 中没有指定镜像仓库"
   "Not for {platform}, and left out: {}.": 没有 {platform} 平台，已跳过：{}。
   "a tar for docker load holds images of one platform": docker load 使用的 tar 只能包含一个平台的镜像
   "choose one with --platform: the bundle has {}": 请用 --platform 选择一个平台：制品包里有 {}
-  "name another place with -o": 请用 -o 指定其他位置
+  "choose another path with -o": 请用 -o 指定其他位置
   "not every image is there for {platform}": 部分镜像没有 {platform} 平台
   "the export was cut off": 导出中断
   "the images have": 镜像大小为
@@ -830,7 +830,7 @@ messages:
   "different images would have one name; nothing was pushed": 不同的镜像会使用同一个名称；没有推送任何镜像
   "without --flat, their names contain the source registry and differ": 不加 --flat 时，名称中带有来源仓库，不会重复
   "{one} and {other} would both be {place}": "{one} 和 {other} 都会成为 {place}"
-  "free some space there, remove bundles with kk artifact store prune, or name another place with --store": 请清理磁盘空间，用 kk artifact store prune 删除旧的制品包，或用 --store 指定其他位置
+  "free some space there, remove bundles with kk artifact store prune, or choose another directory with --store": 请清理磁盘空间，用 kk artifact store prune 删除旧的制品包，或用 --store 指定其他位置
   "free some space there, then run the same command again: it continues": 请清理磁盘空间，然后重新执行同一条命令，会接着做完
   "kk artifact import makes a store": kk artifact import 会创建制品库
   "the bundle needs {needed} in the store, and {root} has {free} left": 制品包需要在制品库中占用 {needed}，但 {root} 只剩 {free}
@@ -840,7 +840,7 @@ messages:
   "the bundle has": 制品包大小为
   "{path} must end with {ending}, like the bundle of these parts": "{path} 必须以 {ending} 结尾，与这些分卷的制品包一致"
   "{} is not split": "{} 没有拆分"
-  "{what}. Its logins are not used.": "{what}。其中的登录信息不会使用。"
+  "{what}. Its credentials are not used.": "{what}。其中的登录信息不会使用。"
   "{} cannot be read: {error}": 无法读取 {}：{error}
   "{} names docker-credential-{helper}, which {reason}": "{} 指定了 docker-credential-{helper}，但它{reason}"
   "{}:{line}:{column} cannot be understood": 无法识别 {}:{line}:{column}
@@ -877,25 +877,25 @@ messages:
   "the signed copy has": 签名后的副本大小为
   "{} does not end with {}": "{} 不以 {} 结尾"
   "--size takes bytes, or a number with K, M or G: --size 4G": "--size 填写字节数，或带 K、M、G 的数字：--size 4G"
-  "name a folder on another disk with -o, or write some parts at a time: --only 1-3": 请用 -o 指定其他磁盘上的目录，或分批写入分卷：--only 1-3
+  "name a directory on another disk with -o, or write some parts at a time: --only 1-3": 请用 -o 指定其他磁盘上的目录，或分批写入分卷：--only 1-3
   "name a larger --size": 请指定更大的 --size
-  "name another folder with -o, or remove that file": 请用 -o 指定其他目录，或删除这个文件
+  "name another directory with -o, or remove that file": 请用 -o 指定其他目录，或删除这个文件
   "name the --size with which the other parts were made": 请指定拆分其他分卷时使用的 --size
   "the parts need {needed}, and {} has {free} left": 分卷需要 {needed}，但 {} 只剩 {free}
   "there is no part {number}: cut to this size, the bundle has parts 1 to {count}": 没有第 {number} 卷：按这个大小拆分，制品包共有 {count} 卷
-  "this medium does not take files of that size; name a smaller --size": 这种介质不支持这么大的文件；请指定更小的 --size
-  "{} exists and is no part of this bundle": "{} 已存在，但不是这个制品包的分卷"
-  "{} is not a folder to write parts to": "{} 不是可以写入分卷的目录"
+  "this medium does not support files of that size; use a smaller --size": 这种介质不支持这么大的文件；请指定更小的 --size
+  "{} exists and is not a part of this bundle": "{} 已存在，但不是这个制品包的分卷"
+  "{} is not a directory to write parts to": "{} 不是可以写入分卷的目录"
   "Remove the content that no bundle in the store needs?": 确定删除制品库里任何制品包都不需要的内容吗？
   "Remove {} from the store?": 确定从制品库删除 {} 吗？
   "nothing was removed": 没有删除任何内容
   "check a bundle in one piece without --parts": 校验没有拆分的制品包时，不要加 --parts
   "parts of {} are damaged": "{} 的部分分卷已损坏"
   "{} is not a part of a bundle": "{} 不是制品包的分卷"
-  "Set HOME, or KK_CACHE to a folder.": 请设置 HOME，或把 KK_CACHE 设为一个目录。
+  "Set HOME, or KK_CACHE to a directory.": 请设置 HOME，或把 KK_CACHE 设为一个目录。
   "This removes {} files and {} unfinished downloads, {} in all, from {}. Later exports download again what they need.\nRemove them?": "将从 {3} 删除 {0} 个文件和 {1} 个未完成的下载，共 {2}。以后导出时，需要的内容会重新下载。\n确定删除吗？"
   "the cache cannot be used": 无法使用缓存
-  "there is no folder to keep downloads in": 没有可以存放下载内容的目录
+  "there is no directory for the download cache": 没有可以存放下载内容的目录
   "some certificates could not be read": 无法读取部分证书
   "{expired} certificates have expired": 有 {expired} 个证书已过期
   "{expired} certificates have expired, and {expiring} expire within {days} days": 有 {expired} 个证书已过期，{expiring} 个将在 {days} 天内到期
@@ -934,9 +934,9 @@ messages:
   "cannot show the file": 无法显示这个文件
   "{path} is not set: kk uses {here}, KubeKey 3 uses {}": 没有设置 {path}：kk 使用 {here}，KubeKey 3 使用 {}
   "for a newer release use kk upgrade; otherwise set spec.kubernetes.version to the running release": 要升级到新版本，请用 kk upgrade；否则请把 spec.kubernetes.version 设为当前版本
-  "etcd has members on hosts that were installed anew: {names}; no host was changed": 这些主机已重新安装，但 etcd 中仍有它们的旧成员：{names}；没有改动任何主机
+  "etcd has members on hosts that were reinstalled: {names}; no host was changed": 这些主机已重新安装，但 etcd 中仍有它们的旧成员：{names}；没有改动任何主机
   "remove the old member with `kk delete node {first} --gone`, then add the new host with `kk add nodes`": 先用 `kk delete node {first} --gone` 移除旧成员，再用 `kk add nodes` 加入新主机
-  "the bundle has etcd {wanted}, but members run another minor release; no host was changed": 制品包里是 etcd {wanted}，但现有成员运行的是另一个小版本；没有改动任何主机
+  "the bundle has etcd {wanted}, but members run another minor release; no host was changed": 制品包里是 etcd {wanted}，但现有成员运行的是另一个次版本；没有改动任何主机
   "the cluster does not run Kubernetes {wanted}, which {} names; no host was changed": 集群运行的不是 {} 中指定的 Kubernetes {wanted}；没有改动任何主机
   "upgrade etcd with kk upgrade, or use the bundle that the cluster was installed from": 请用 kk upgrade 升级 etcd，或使用安装集群时的制品包
   "the kubeconfig {} cannot be used": 无法使用 kubeconfig {}
@@ -946,7 +946,7 @@ messages:
   "name another file with -f, or replace this one with --overwrite": 请用 -f 指定其他文件，或加 --overwrite 覆盖
   "{version:?} is not a version of Kubernetes": "{version} 不是 Kubernetes 版本"
   "{} exists already": "{} 已存在"
-  "kk knows no {what} {name:?}": kk 不支持{what} {name}
+  "unknown {what} {name:?}": kk 不支持{what} {name}
   "known are {}": 可选的有 {}
   "load balancer": 负载均衡
   "network plugin": 网络插件
@@ -975,10 +975,10 @@ messages:
   "{lead} cannot list the pods on {node}: {reason}; nothing was changed": "{lead} 无法列出 {node} 上的 Pod：{reason}；没有做任何改动"
   "{refusal}; nothing was changed": "{refusal}；没有做任何改动"
   "The API does not answer, so kubeadm's configuration keeps the host until the next kk apply.": API 没有响应，因此在下次执行 kk apply 之前，kubeadm 的配置中仍有这台主机。
-  "if {} is lost for good, remove it from the cluster with --gone": 如果 {} 已经永久损坏，请加 --gone 把它从集群移除
+  "if {} is lost permanently, remove it from the cluster with --gone": 如果 {} 已经永久损坏，请加 --gone 把它从集群移除
   "the registry's host cannot be reached": 无法连接镜像仓库所在的主机
   "{} has no host with the role registry": "{} 中没有 registry 角色的主机"
-  "{host}: {real} still holds files that are not kk's, and stays: {names}": "{host}: {real} 中还有不属于 kk 的文件，因此保留：{names}"
+  "{host}: {real} is kept, because it has files that are not kk's: {names}": "{host}: {real} 中还有不属于 kk 的文件，因此保留：{names}"
   "{path} of the bundle cannot be read": 无法读取制品包里的 {path}
   "{} is not a chart": "{} 不是 chart"
   " It was at {place}.": " 它原来位于 {place}。"
@@ -991,7 +991,7 @@ messages:
   "no bundle was named, and {about} is no longer at this site": 没有指定制品包，而 {about} 已不在这个现场
   "the site's store cannot be used": 无法使用现场的制品库
   "the store lacks {}": 制品库里缺少 {}
-  "an old bundle may bring back faults that were fixed; --allow-downgrade accepts it anyway": 旧的制品包可能带回已修复的问题；确实需要时，加 --allow-downgrade
+  "an old bundle may reintroduce bugs that were fixed; --allow-downgrade accepts it anyway": 旧的制品包可能带回已修复的问题；确实需要时，加 --allow-downgrade
   "has no release number": 没有发布编号
   "is release {release}": 的发布编号是 {release}
   "it is not signed": 没有签名
@@ -1006,8 +1006,8 @@ messages:
   "name a bundle with -a": 请用 -a 指定制品包
   "name one bundle with -a, or the delta first": 用 -a 指定一个制品包即可；使用增量包时，请先写增量包
   "name the delta bundle first, then the bundles that it needs": 请先写增量包，再写它需要的制品包
-  "name the folders of all media with -a, once each": 请用 -a 指定所有介质上的目录，每个目录写一次
-  "the bundle {} is cut off: {least}{missing} are missing at its end": 制品包 {} 不完整：末尾缺少{least}{missing}
+  "name the directories of all media with -a, once each": 请用 -a 指定所有介质上的目录，每个目录写一次
+  "the bundle {} is truncated: {least}{missing} are missing at its end": 制品包 {} 不完整：末尾缺少{least}{missing}
   "the bundle {} is damaged": 制品包 {} 已损坏
   "the check of the bundle was cut off": 制品包的校验中断
   "write lost parts again on the connected side: {}": 请在联网侧重新生成丢失的分卷：{}
@@ -1038,7 +1038,7 @@ messages:
   "Name the image in the manifest as {{name: IMAGE, arches: [all]}}, or by its tag alone, and export again.": "请在清单中把镜像写成 {{name: 镜像, arches: [all]}}，或只写 tag，然后重新导出。"
   "Pods do not get {image}: {error}. {WHOLE}": Pod 无法使用 {image}：{error}。{WHOLE}
   "The registry cannot be searched for the content that the delta leaves out: {error}": 无法在镜像仓库中查找增量包省略的内容：{error}
-  "the bundle holds no {reference}": 制品包里没有 {reference}
+  "the bundle does not contain {reference}": 制品包里没有 {reference}
   "no connection to the private registry can be opened": 无法连接私有镜像仓库
   "push it there with helm push; for a new cluster, which has no registry yet, pack its charts into the bundle": 请用 helm push 推送；新建集群时还没有镜像仓库，请把 chart 打进制品包
   "the chart {address} cannot be fetched from the private registry: {reason}": 无法从私有镜像仓库获取 chart {address}：{reason}
@@ -1046,7 +1046,7 @@ messages:
   "there is something else than a chart": 那里不是 chart
   "kk downloads nothing inside the air gap; pack it with files of the manifest": kk 在机房内不下载任何内容；请用清单的 files 打包它
   "name it in charts of the manifest, and export the bundle again": 请把它写入清单的 charts，并重新导出制品包
-  "the bundle holds no chart {} {version}": 制品包里没有 chart {} {version}
+  "the bundle does not contain the chart {} {version}": 制品包里没有 chart {} {version}
   "the manifests of addon {} cannot be used": 无法使用 addon {} 的 manifest
   "the values of addon {} cannot be used": 无法使用 addon {} 的 values
   "write them as a mapping: values: {{service: {{port: 80}}}}": "请写成键值形式：values: {{service: {{port: 80}}}}"
@@ -1061,35 +1061,35 @@ messages:
   "{path}: kk downloads nothing inside the air gap; pack it with files of the manifest": "{path}: kk 在机房内不下载任何内容；请用清单的 files 打包它"
   "{why}. Charts are not rendered: kk searches their default values for images, which may miss some.": "{why}。没有渲染 chart：kk 只在它们的默认 values 中查找镜像，可能有遗漏。"
   "{} names no keys in spec.artifact.trustedKeys, so the bundle is not trusted": "{} 的 spec.artifact.trustedKeys 没有列出公钥，因此制品包不受信任"
-  "is no file": 不是文件
+  "is not a file": 不是文件
   "put it beside the cluster file, or name it in files of the manifest and export the bundle again": 请把它放在集群配置文件旁边，或写入清单的 files 并重新导出制品包
   "{path}, which a script of {} needs, {reason}": "{} 的脚本需要的 {path} {reason}"
   "a pair has no =": 键值对缺少 =
-  "{key} is a value, and cannot hold others too": "{key} 已有值，不能再包含下级字段"
+  "{key} has a value, and cannot also have nested keys": "{key} 已有值，不能再包含下级字段"
   "The member on {} is not healthy: {trouble}.": "{} 上的成员不健康：{trouble}。"
   "cannot check the snapshot on {host}": 无法检查 {host} 上的快照
   "cannot describe the snapshot": 无法写入快照的说明
   "cannot fetch the snapshot from {host}": 无法从 {host} 取回快照
-  "cannot make the folder {}": 无法创建目录 {}
+  "cannot make the directory {}": 无法创建目录 {}
   "etcdutl on {host} cannot read the snapshot that was taken there": "{host} 上的 etcdutl 无法读取刚创建的快照"
   "kk etcd status shows their state, and the snapshots on their hosts": kk etcd status 显示各成员的状态，以及主机上的快照
   "no etcd member is healthy, so no snapshot can be taken": 没有健康的 etcd 成员，无法创建快照
   "not healthy": 不健康
   "run the command again; if it happens again, check the disks of both machines": 请重新执行；如果再次出现，请检查两台机器的磁盘
   "the snapshot on {host} is undamaged: {path}": "{host} 上的快照完好：{path}"
-  "the snapshot was damaged on the way from {host}": 从 {host} 取回的快照在传输中损坏
+  "the snapshot was corrupted in transfer from {host}": 从 {host} 取回的快照在传输中损坏
   "there is no session to {}": 没有到 {} 的连接
   "check it and take its snapshots with its own tools": 请用它自己的工具检查和创建快照
   "{} has etcd of type {kind}, which kk does not run": "{} 的 etcd 类型是 {kind}，不由 kk 管理"
   "Continuing the restore that was started at {}.": 继续 {} 开始的恢复。
   "cannot record the restore": 无法记录这次恢复
   "cannot remove {}": 无法删除 {}
-  "etcd is restored, and the cluster is ready.\nThe old data lies on the members' hosts as {data}.before-restore-{0}, or as before-restore-{0} in {data} where that is a mount point. Remove it when you no longer need it.": "etcd 已恢复，集群已就绪。\n旧数据保留在成员所在主机的 {data}.before-restore-{0}；如果 {data} 是挂载点，则在其中的 before-restore-{0}。不再需要时请删除。"
+  "etcd is restored, and the cluster is ready.\nThe old data is on the members' hosts as {data}.before-restore-{0}, or as before-restore-{0} in {data} where that is a mount point. Remove it when you no longer need it.": "etcd 已恢复，集群已就绪。\n旧数据保留在成员所在主机的 {data}.before-restore-{0}；如果 {data} 是挂载点，则在其中的 before-restore-{0}。不再需要时请删除。"
   "the check of the snapshot was cut off": 快照的检查中断
   "{} is of cluster {other}, and not of {}": "{} 属于集群 {other}，不属于 {}"
   "{} sets a separate wal-dir for etcd, which kk etcd restore does not support": "{} 为 etcd 单独设置了 wal-dir，kk etcd restore 不支持"
   "does not describe a snapshot": 不是快照的说明
-  "has no digest at its end: it is a copy of a database, or was cut off": 末尾没有摘要：它是数据库文件的副本，或者不完整
+  "has no digest at its end: it is a copy of a database, or is truncated": 末尾没有摘要：它是数据库文件的副本，或者不完整
   "is damaged: it does not have the digest that it had when it was taken": 已损坏：摘要与创建时不同
   "is not a snapshot of etcd": 不是 etcd 快照
   "it grows while it is read": 文件在读取期间变大
@@ -1100,15 +1100,15 @@ messages:
   "{} of {all} etcd members are not healthy": "{all} 个 etcd 成员中有 {} 个不健康"
   "Give another name with -o, or --yes to replace it.": 请用 -o 指定其他名称，或加 --yes 覆盖。
   "name one as spec.kubernetes.version in {}": 在 {} 中用 spec.kubernetes.version 指定其中一个
-  "the bundle holds no Kubernetes": 制品包里没有 Kubernetes
-  "the bundle holds several versions of Kubernetes: {}": 制品包里有多个 Kubernetes 版本：{}
+  "the bundle does not contain Kubernetes": 制品包里没有 Kubernetes
+  "the bundle contains several Kubernetes versions: {}": 制品包里有多个 Kubernetes 版本：{}
   "{what} {size}, and {} has {free} left": "{what} {size}，但 {} 只剩 {free}"
   "{} has settings that this kk does not support; no host was touched": "{} 中有当前 kk 不支持的设置；没有连接任何主机"
   "cannot read the journals in {}": 无法读取 {} 中的执行记录
   "the last run is {last}; kk history lists all runs": 最近一次执行的编号是 {last}；kk history 列出全部记录
   "there are no runs for this site yet": 这个现场还没有执行记录
   "this site has no run {number}": 这个现场没有编号为 {number} 的执行记录
-  "--sha256 is no digest": "--sha256 不是有效的摘要"
+  "--sha256 is not a valid digest": "--sha256 不是有效的摘要"
   "cannot fetch": 无法获取文件
   "cannot serve": 无法提供文件
   "no token is given": 没有提供 token
@@ -1141,7 +1141,7 @@ messages:
   "run the command on a terminal, or give a file or descriptor with --passphrase-file": 请在终端执行，或用 --passphrase-file 指定文件或文件描述符
   "{} cannot sign": 无法用 {} 签名
   "{} contains no key that can be trusted": "{} 中没有可以信任的公钥"
-  "{} is no public key": "{} 不是公钥"
+  "{} is not a public key": "{} 不是公钥"
   "{} is not a file from kk key endorse": "{} 不是 kk key endorse 生成的文件"
   "the passphrase in {} cannot be read": 无法读取 {} 中的口令
   "the kubeconfig cannot be written": 无法写入 kubeconfig
@@ -1156,12 +1156,12 @@ messages:
   "kk create cluster refuses such hosts; spec.preflight.ignore: [NAME] turns a check into a warning": "kk create cluster 会拒绝这些主机；用 spec.preflight.ignore: [名称] 可以把某项检查降为警告"
   "{count} hosts cannot be checked": 有 {count} 台主机无法检查
   "{errors} checks failed": "{errors} 项检查不通过"
-  "{count} files were not taken": 有 {count} 个文件没有登记
-  "{} cannot be taken": 无法登记 {}
+  "{count} files were not imported": 有 {count} 个文件没有登记
+  "{} cannot be imported": 无法登记 {}
   "{} has a receipt that cannot be read": "{} 中有无法识别的回执"
   "{}: no site on record has the key that signed this receipt": "{}: 已登记的现场都没有签署这份回执的密钥"
   "{}: no site on record has the key {}": "{}: 已登记的现场都没有密钥 {}"
-  "if you know where it is from, move it into the folder support/ of that site yourself": 如果知道它来自哪个现场，请自行把它移到该现场的 support/ 目录
+  "if you know where it is from, move it into the directory support/ of that site yourself": 如果知道它来自哪个现场，请自行把它移到该现场的 support/ 目录
   "register the site with kk sites add {name} --key FILE: the file is .kk/CLUSTER/receipt-key.pub at the site": "请用 kk sites add {name} --key FILE 登记现场：文件是现场的 .kk/CLUSTER/receipt-key.pub"
   "the bundle cannot be read": 无法读取制品包
   "each site has a key of its own: .kk/CLUSTER/receipt-key.pub": 每个现场都有自己的密钥：.kk/CLUSTER/receipt-key.pub
@@ -1178,17 +1178,17 @@ messages:
   "{} cannot be made": 无法创建 {}
   "{} cannot be removed": 无法删除 {}
   "there is no file {text}": 没有文件 {text}
-  "{text:?} names nothing that can be looked for": 无法查找 {text}
+  "invalid query {text:?}": 无法查找 {text}
   "{} has no advisory that can be used": "{} 中没有可用的安全公告"
-  "name their folder with --sites or KK_SITES; kk sites add NAME --key FILE begins them in this one": 用 --sites 或 KK_SITES 指定目录；kk sites add NAME --key FILE 会在当前目录新建
+  "specify their directory with --sites or KK_SITES; kk sites add NAME --key FILE creates them in the current one": 用 --sites 或 KK_SITES 指定目录；kk sites add NAME --key FILE 会在当前目录新建
   "the records of sites cannot be read": 无法读取现场记录
   "the records of sites cannot be used": 无法使用现场记录
   "the records of sites cannot be written": 无法写入现场记录
-  "there are no records of sites in this folder": 当前目录没有现场记录
-  "{} is not a folder": "{} 不是目录"
+  "there are no records of sites in this directory": 当前目录没有现场记录
+  "{} is not a directory": "{} 不是目录"
   "kk sites knows this release as {}: {}": kk sites 已登记这次发布，名称为 {}：{}
   "compare them with a copy, such as the one in a support bundle": 请与副本对比，例如支持包里的记录
-  "the journals of this site are not as they were written": 这个现场的执行记录被修改过
+  "the journals of this site have been modified": 这个现场的执行记录被修改过
   "it is not an OSV, CSAF, CycloneDX VEX or OpenVEX document": 不是 OSV、CSAF、CycloneDX VEX 或 OpenVEX 文档
   "it has more than {MOST_VALUES} values or {MOST_REFERENCES} product references": 超过 {MOST_VALUES} 个值或 {MOST_REFERENCES} 次产品引用
   "the reference {reference} cannot be resolved": 无法解析引用 {reference}
@@ -1209,17 +1209,17 @@ messages:
   "it is not JSON: {0}": 它不是 JSON：{0}
   "{id} names no package": "{id} 没有写明软件包"
   "{0:?} has no version behind its sign": "{0} 的符号后面没有版本"
-  "{0:?} is no range: write a version, or limits such as >=2.0,<2.15": "{0} 不是版本范围：请写一个版本，或 >=2.0,<2.15 这样的界限"
+  "invalid range {0:?}: write a version, or limits such as >=2.0,<2.15": "{0} 不是版本范围：请写一个版本，或 >=2.0,<2.15 这样的界限"
   "a second document; site.yaml has one": 有第二个 YAML 文档；site.yaml 只能有一个
   "{} is a link, and is not followed": "{} 是链接，不会跟随"
-  "{} is no receipt": "{} 不是回执"
+  "{} is not a receipt": "{} 不是回执"
   "{} is not valid": "{} 无效"
   "it has more than {MOST_FILES} files": 文件超过 {MOST_FILES} 个
   "it is not a support bundle": 它不是支持包
   "it is not signed: an older kk made it, or the site had no key yet": 它没有签名：由旧版 kk 生成，或当时现场还没有密钥
   "its signature is not valid: {0}": 签名无效：{0}
   "{0} is not as the site wrote it": "{0} 与现场写入的不一致"
-  "compare these lines with the receipt; the last two letters of a line check the others": 请对照回执检查这些行；每行最后两个字母是校验码
+  "compare these lines with the receipt; the last two characters of a line are its checksum": 请对照回执检查这些行；每行最后两个字母是校验码
   "it names the site {}: is this the key of that site?": 回执来自现场 {}：这是那个现场的公钥吗？
   "the receipt cannot be read": 无法识别回执
   "the receipt was not signed by {}": 回执不是由 {} 签名的
@@ -1234,12 +1234,12 @@ messages:
   "write the user name and password into spec.registry.auths.\"{host}\"": 请把用户名和密码写入 spec.registry.auths."{host}"
   "cosign sign --key KEY NAME@DIGEST signs an image; then run the same command again": 用 cosign sign --key KEY NAME@DIGEST 给镜像签名，然后再次执行同一条命令
   "it has no block \"PUBLIC KEY\"": 其中没有 "PUBLIC KEY" 段
-  "it is no ECDSA key on the curve P-256, as cosign makes them": 它不是 cosign 生成的那种 P-256 曲线 ECDSA 密钥
+  "it is not an ECDSA P-256 key, which cosign uses": 它不是 cosign 生成的那种 P-256 曲线 ECDSA 密钥
   "the public key {} cannot be used": 公钥 {} 无法使用
   "images have no signature by the keys that the manifest names; no bundle was written": 有镜像没有清单所写密钥的签名；没有写入制品包
   "spec.signatures.required: no image has a name that begins with {prefix:?}": "spec.signatures.required: 没有名称以 {prefix} 开头的镜像"
-  "write whole names, such as docker.io/library/nginx": 请写完整名称，例如 docker.io/library/nginx
-  "{path} is empty: no signature could fit": "{path} 为空：没有签名能符合"
+  "write full names, such as docker.io/library/nginx": 请写完整名称，例如 docker.io/library/nginx
+  "{path} is empty: no signature could match": "{path} 为空：没有签名能符合"
   "{} manifests refer to one image; at most {MOST} are carried": "{} 个 manifest 引用同一个镜像；最多打包 {MOST} 个"
   "correct the user name and password in spec.registry.auths.\"{host}\"": 请更正 spec.registry.auths."{host}" 中的用户名和密码
   "give this account the right to push, at the registry": 请在镜像仓库中给该账号推送权限
@@ -1268,11 +1268,11 @@ messages:
   "{} unused images of older deliveries are removed from {registry}:\n  {list}\nRemove them?": "将从 {registry} 删除旧制品包中不再使用的 {} 个镜像：\n  {list}\n确定删除吗？"
   "cannot list the images of the registry": 无法列出镜像仓库中的镜像
   "name one in spec.registry.privateRegistry, or give a host the role registry": 请在 spec.registry.privateRegistry 中填写，或为一台主机指定 registry 角色
-  "no bundle was installed from the folder of cluster {}": 没有从集群 {} 的目录安装过制品包
+  "no bundle was installed from the directory of cluster {}": 没有从集群 {} 的目录安装过制品包
   "run it with the cluster file from which the cluster was installed": 请使用安装集群时的集群配置文件
   "Checking all images again.": 正在重新检查所有镜像。
   "check the registry's disk and log; its storage may lose data again": 请检查镜像仓库的磁盘和日志；它可能会再次丢失数据
-  "the bundle does not hold all images that are to be repaired; nothing was changed": 制品包里缺少部分要修复的镜像；没有做任何改动
+  "the bundle does not contain all images that need repair; nothing was changed": 制品包里缺少部分要修复的镜像；没有做任何改动
   "use the bundle that the cluster was last installed from or upgraded with; kk receipt names it": 请使用最近一次安装或升级集群的制品包；kk receipt 会显示它的名称
   "{} of {} images are still incomplete in {}": "{2} 中 {1} 个镜像仍有 {0} 个不完整"
   "kk registry check lists what is missing, and kk registry repair pushes it": kk registry check 列出缺少的内容，kk registry repair 会补传
@@ -1286,15 +1286,15 @@ messages:
   "its format is {its}, but this kk supports {known}": 它的格式是 {its}，当前 kk 支持 {known}
   "the plan cannot be written": 无法写入计划
   "the plan is no longer the one in {}; nothing was changed": 计划与 {} 中的不一致；没有做任何改动
-  "{} is no saved plan": "{} 不是已保存的计划"
+  "{} is not a saved plan": "{} 不是已保存的计划"
   "check the hosts and their addresses in the cluster file": 请检查集群配置文件中的主机和地址
-  "hosts in {} do not belong to the cluster {} of this folder; no host was changed": "{} 中有主机不属于这个目录的集群 {}；没有改动任何主机"
-  "if that folder is lost for good, kk delete cluster --site-lost removes the cluster from the hosts": 如果那个目录已经丢失，kk delete cluster --site-lost 可以从主机上删除集群
-  "if they are correct, the cluster was made from another folder: work there, or copy its .kk/{} beside this cluster file": 如果配置无误，则集群是从另一个目录安装的：请在那里执行，或把其中的 .kk/{} 复制到这份集群配置文件旁边
+  "hosts in {} do not belong to the cluster {} of this directory; no host was changed": "{} 中有主机不属于这个目录的集群 {}；没有改动任何主机"
+  "if that directory is lost permanently, kk delete cluster --site-lost removes the cluster from the hosts": 如果那个目录已经丢失，kk delete cluster --site-lost 可以从主机上删除集群
+  "if they are correct, the cluster was made from another directory: work there, or copy its .kk/{} beside this cluster file": 如果配置无误，则集群是从另一个目录安装的：请在那里执行，或把其中的 .kk/{} 复制到这份集群配置文件旁边
   "name another file with --ssh-config, or use `--ssh-config none`": 请用 --ssh-config 指定其他文件，或使用 `--ssh-config none`
   "{} of {all} hosts cannot be reached; nothing was changed": "{all} 台主机中有 {} 台无法连接；没有做任何改动"
-  "cannot keep the site's key for receipts": 无法保存现场的回执密钥
-  "move it away; the next delivery begins a new one": 请把它移走；下次交付会重新生成
+  "cannot save the site's receipt key": 无法保存现场的回执密钥
+  "move it away; the next delivery creates a new one": 请把它移走；下次交付会重新生成
   "the site's deliveries cannot be written": 无法写入现场的交付记录
   "the site's key for receipts cannot be used": 无法使用现场的回执密钥
   "{} is damaged": "{} 已损坏"
@@ -1307,15 +1307,15 @@ messages:
   "spec.etcd.external.{field} {file} cannot be read": 无法读取 spec.etcd.external.{field} 指定的 {file}
   "Waiting for commands of an earlier run on {}.": 正在等待 {} 上次执行的命令结束。
   "if a check does not apply to this site, spec.preflight.ignore: [NAME] turns it into a warning": "如果某项检查不适用于这个现场，可以用 spec.preflight.ignore: [名称] 把它降为警告"
-  "the data folders of some hosts cannot be read; nothing was changed": 无法读取部分主机的数据目录；没有做任何改动
+  "the data directories of some hosts cannot be read; nothing was changed": 无法读取部分主机的数据目录；没有做任何改动
   "the next kk create cluster or kk upgrade writes it again": 下次执行 kk create cluster 或 kk upgrade 时会重新生成
   "The result may change, because another run is active: {}.": 另一个任务正在执行，结果可能会变化：{}。
-  "Waiting for another run to end: {}.": 正在等待另一个任务结束：{}。
+  "Waiting for another run to finish: {}.": 正在等待另一个任务结束：{}。
   "another run holds the hosts; nothing was changed": 主机被另一个任务占用；没有做任何改动
   "check whether /run on these hosts is full or mounted read-only": 请检查这些主机的 /run 是否已满或以只读方式挂载
   "that run was killed or has lost its connection: it has not renewed its lease for a minute. The same operator can continue it with the same command. To release the hosts, run kk lease break -f CLUSTER.yaml": 那个任务已被强行终止或失去了连接：它有一分钟没有续期租约。原来的操作者可以用同一条命令继续执行。要解除占用，请执行 kk lease break -f CLUSTER.yaml
   "the lease cannot be written on some hosts; nothing was changed": 无法在部分主机上写入租约；没有做任何改动
-  "wait until it has ended, or ask its operator to stop it; then run the same command again": 请等待它结束，或请它的操作者停止；然后重新执行同一条命令
+  "wait until it has finished, or ask its operator to stop it; then run the same command again": 请等待它结束，或请它的操作者停止；然后重新执行同一条命令
   "remove the cause, then run the same command again: it continues with these hosts": 请排除原因，然后重新执行同一条命令：会继续处理这些主机
   "{host} is left out: {why}": 已跳过 {host}：{why}
   "{} {hosts} left out; all others are done": 已跳过 {} 台主机（{hosts}）；其余主机都已完成
@@ -1325,15 +1325,15 @@ messages:
   "the site": 现场
   "the site's CAs are being replaced; {command} must wait until that is done": 现场的 CA 正在更换；{command} 必须等它完成
   "the store": 制品库
-  "wait until that process has ended; its lock ends with it": 请等待那个进程结束；进程结束后会自动解锁
-  "a site has one cluster: use a separate folder for each": 一个现场只能有一个集群：请为每个集群使用单独的目录
-  "a template of the site is faulty": 现场的模板有错误
-  "cannot find the folder of {}": 找不到 {} 所在的目录
+  "wait until that process exits, which releases its lock": 请等待那个进程结束；进程结束后会自动解锁
+  "a site has one cluster: use a separate directory for each": 一个现场只能有一个集群：请为每个集群使用单独的目录
+  "a template of the site is invalid": 现场的模板有错误
+  "cannot find the directory of {}": 找不到 {} 所在的目录
   "cannot prepare the operator's keys": 无法准备管理员的密钥
   "cannot prepare the site's keys": 无法准备现场的密钥
   "cannot read the template {}": 无法读取模板 {}
   "missing: {}": 缺少：{}
-  "run it on the machine that the cluster was installed from, or copy its .kk folder beside this cluster file": 请在安装集群的机器上执行，或把它的 .kk 目录复制到这份集群配置文件旁边
+  "run it on the machine that the cluster was installed from, or copy its .kk directory beside this cluster file": 请在安装集群的机器上执行，或把它的 .kk 目录复制到这份集群配置文件旁边
   "spec.registry.auths.\"{name}\" cannot be used: {mistake}": 无法使用 spec.registry.auths."{name}"：{mistake}
   "the registry's certificate in spec.registry.auths.\"{name}\" cannot be used; no host was touched": 无法使用 spec.registry.auths."{name}" 指定的镜像仓库证书；没有改动任何主机
   "{} contains no .cert file with its .key": "{} 中没有 .cert 文件和对应的 .key"
@@ -1341,7 +1341,7 @@ messages:
   "kk does not renew the registry's certificate, which spec.registry.auths.\"{name}\" names: replace its files, then run kk apply -f {}": 镜像仓库的证书由 spec.registry.auths."{name}" 指定，kk 不会为它续期：请替换证书文件，然后执行 kk apply -f {}
   "replace the registry's certificate, which spec.registry.auths names, then run kk apply -f {file}": 请替换 spec.registry.auths 指定的镜像仓库证书，然后执行 kk apply -f {file}
   "clients refuse the certificate: {0}": 客户端会拒绝这个证书：{0}
-  "the certificate does not lead to a CA of the CA file; append the certificates of CAs in between to it": 证书不是由 CA 文件中的 CA 签发的；如有中间 CA，请把它们的证书追加到证书文件末尾
+  "the certificate does not chain to a CA in the CA file; append the intermediate certificates to it": 证书不是由 CA 文件中的 CA 签发的；如有中间 CA，请把它们的证书追加到证书文件末尾
   "the certificate expired on {0}": 证书已于 {0} 过期
   "the certificate is not for {missing}, only for {names}": 证书不适用于 {missing}，只适用于 {names}
   "the certificate is not for {missing}: it has no subject alternative names, and clients ignore its common name": 证书不适用于 {missing}：它没有 subjectAltName，而客户端不看 Common Name
@@ -1356,7 +1356,7 @@ messages:
   "the keys of cluster {} are not in {}": 集群 {} 的密钥不在 {} 中
   "cannot read the site's {name}": 无法读取现场的 {name}
   "cannot hash the registry's password": 无法计算镜像仓库密码的哈希
-  "cannot keep the site's {name}": 无法保存现场的 {name}
+  "cannot save the site's {name}": 无法保存现场的 {name}
   "cannot read the site's {}": 无法读取现场的 {}
   "restore it from a backup; without it, kk cannot tell old bundles and keys from new ones": 请从备份恢复；没有它，kk 无法区分新旧制品包和密钥
   "what the site trusts cannot be written": 无法写入现场信任的内容
@@ -1385,7 +1385,7 @@ messages:
   "repair them, or remove them with kk delete node; then run the same kk upgrade again": 请修复它们，或用 kk delete node 移除；然后重新执行同一条 kk upgrade
   "the cluster runs {reached}, but some hosts were left out; {next} must wait for them": 集群已升级到 {reached}，但跳过了部分主机；它们完成之后才能升级到 {next}
   "a cluster of {from} needs no upgrade to {to}": 集群已是 {from}，不需要升级到 {to}
-  "name the release of an unknown minor with --via": 组件目录中没有的小版本，请用 --via 指定版本
+  "name the release of an unknown minor with --via": 组件目录中没有的次版本，请用 --via 指定版本
   "releases are written as v1.36.3": 版本的写法如 v1.36.3
   "the cluster": 集群
   "{text:?} is not a release of Kubernetes": "{text} 不是 Kubernetes 版本"
@@ -1418,7 +1418,7 @@ messages:
   "run kubectl kustomize {folder} > objects.yaml, and name objects.yaml in its place": 请执行 kubectl kustomize {folder} > objects.yaml，并改用 objects.yaml
   "{folder} is for kustomize, which kk does not run": "{folder} 是 kustomize 目录，kk 不运行 kustomize"
   "What chart {chart} renders to cannot be read in full: {fault}.": 无法完整读取 chart {chart} 的渲染结果：{fault}。
-  "helm cannot be run here, so kk cannot tell which images the charts need": 无法在这里运行 helm，因此 kk 不知道 chart 需要哪些镜像
+  "helm cannot run on this machine, so the images of the charts cannot be determined": 无法在这里运行 helm，因此 kk 不知道 chart 需要哪些镜像
   "the downloaded helm cannot be read": 无法读取下载的 helm
   "use another machine, or export without -f: then the images of charts are not checked": 请换一台机器，或者导出时不加 -f：这样不会检查 chart 用到的镜像
   "what chart {chart} renders to: ": chart {chart} 的渲染结果：
@@ -1446,9 +1446,9 @@ messages:
   "is not unpacked, or was changed": 没有解压，或内容已改变
   "other content; lines added: {added}, missing: {missing}": 内容不同；多出 {added} 行，缺少 {missing} 行
   "should not exist": 不应存在
-  "{} files, folders, links and units are unchanged": "{} 个文件、目录、链接和服务没有变化"
+  "{} files, directories, links and units are unchanged": "{} 个文件、目录、链接和服务没有变化"
   "(this machine)": （本机）
-  "--force deletes them for good": 加 --force 会永久删除它们
+  "--force deletes them permanently": 加 --force 会永久删除它们
   "add another one first with kk add nodes, or remove the whole cluster with kk delete cluster": 请先用 kk add nodes 添加一个，或用 kk delete cluster 删除整个集群
   "etcd answers on none of the remaining hosts, so its members cannot be changed": 其余主机上的 etcd 都没有响应，无法修改 etcd 成员
   "etcd has no quorum, with {healthy} healthy members of {all}: its members cannot be changed": etcd 没有多数（quorum）成员健康（{all} 个中有 {healthy} 个）：无法修改成员
@@ -1472,7 +1472,7 @@ messages:
   "every push is also sent to {}": 每次推送也会同步到 {}
   "project {name}": 项目 {name}
   "Other hosts still run the cluster: `{node}` clears only this host, and kk add nodes adds it again.": 其他主机仍在运行集群：`{node}` 只清理这台主机，之后可以用 kk add nodes 重新添加。
-  "Run `{command}` again to its end, then install again.": 请重新执行 `{command}` 直到完成，然后再安装。
+  "Run `{command}` again until it finishes, then install again.": 请重新执行 `{command}` 直到完成，然后再安装。
   "a {began} was interrupted there, and files that an installation needs are gone": 上次的 {began} 在这里中断，安装需要的文件已被删除
   "Set the clock, and synchronise it with chrony or systemd-timesyncd from an NTP server of the site.": 请校准时钟，并用 chrony 或 systemd-timesyncd 与现场的 NTP 服务器同步。
   "Set this machine's clock: it decides from when new certificates are valid.": 请校准本机的时钟：它决定新证书从什么时候开始有效。
@@ -1483,20 +1483,20 @@ messages:
   "the command": 命令
   "Set controlPlaneEndpoint.address to a free address of the control planes' own network, or use a load balancer of the site.": 请把 controlPlaneEndpoint.address 设为控制平面所在网段中空闲的 IP，或使用现场的负载均衡。
   "Set controlPlaneEndpoint.address to a free address of the same network.": 请把 controlPlaneEndpoint.address 设为同一网段中空闲的 IP。
-  "the virtual address {address} is in another network, behind {router}": 虚拟 IP {address} 在另一个网段，需要经过 {router}
-  "the virtual address {address} is in use by another machine ({machine})": 虚拟 IP {address} 已被另一台机器（{machine}）使用
+  "the virtual IP {address} is in another network, behind {router}": 虚拟 IP {address} 在另一个网段，需要经过 {router}
+  "the virtual IP {address} is in use by another machine ({machine})": 虚拟 IP {address} 已被另一台机器（{machine}）使用
   "etcd has {members} members, and must have an odd number of them": etcd 有 {members} 个成员，必须是奇数个
   "etcd has {members} members, which tolerate no more failures than {}": etcd 有 {members} 个成员，可以容忍的故障数与 {} 个成员时相同
   "{members} members tolerate no more failures than {}; remove one or add one": "{members} 个成员可以容忍的故障数与 {} 个成员时相同；请减少或增加一个"
-  "/etc/cni/net.d holds {}, and the runtime uses the first file by name": /etc/cni/net.d 中已有 {}，容器运行时会使用按名称排序的第一个文件
-  "/etc/kubernetes holds the credentials of a cluster that kk did not make": /etc/kubernetes 中有其他集群的凭据，该集群不是由 kk 创建的
-  "/var/lib/etcd holds data of an etcd that kk did not install": /var/lib/etcd 中有 etcd 的数据，但不是由 kk 安装的
+  "/etc/cni/net.d contains {}, and the runtime uses the first file by name": /etc/cni/net.d 中已有 {}，容器运行时会使用按名称排序的第一个文件
+  "/etc/kubernetes contains the credentials of a cluster that kk did not create": /etc/kubernetes 中有其他集群的凭据，该集群不是由 kk 创建的
+  "/var/lib/etcd contains data of an etcd that kk did not install": /var/lib/etcd 中有 etcd 的数据，但不是由 kk 安装的
   "A node cannot change its kind: remove it with kk delete node, then add it again with kk add nodes.": 节点的角色不能直接改变：请用 kk delete node 移除，再用 kk add nodes 重新添加。
   "Docker is installed there ({}), but not by kk": 已安装 Docker（{}），但不是由 kk 安装的
-  "kk brings its own Docker: remove this one from the host, or choose another host.": kk 会安装自己的 Docker：请从主机上卸载现有的 Docker，或选择其他主机。
+  "kk installs its own Docker: remove this one from the host, or choose another host.": kk 会安装自己的 Docker：请从主机上卸载现有的 Docker，或选择其他主机。
   "it still runs the Docker that it was adopted with": 它运行的仍是纳管之前的 Docker
   "Run kk apply first, with containerManager: docker in the cluster file.": "请先在集群配置文件中保留 containerManager: docker，并执行 kk apply。"
-  "Move it away if you no longer need it, or set etcd.dataDir to another folder.": 如果不再需要，请把它移走；否则请把 etcd.dataDir 设为其他目录。
+  "Move it away if you no longer need it, or set etcd.dataDir to another directory.": 如果不再需要，请把它移走；否则请把 etcd.dataDir 设为其他目录。
   "Remove the files of an earlier installation there.": 请删除以前安装时留下的文件。
   "Remove the host from that cluster first (`kubectl drain`, `kubectl delete node`, and on the host `kubeadm reset`), or choose another host.": 请先把主机从原来的集群移除（执行 `kubectl drain`、`kubectl delete node`，并在主机上执行 `kubeadm reset`），或选择其他主机。
   "Remove the packages kubelet and kubeadm from the host.": 请在主机上卸载软件包 kubelet 和 kubeadm。
@@ -1512,16 +1512,16 @@ messages:
   "it has joined as {}, and the cluster file names it as {}": 它是以{}的身份加入集群的，但集群配置文件中是{}
   "it is a node of this cluster, but asks the API server at {server}, and no host of the cluster file has that address": 它是本集群的节点，但访问的 API server 是 {server}，而集群配置文件中没有主机用这个地址
   "it is a node of another cluster, at {server}": 它是另一个集群 {server} 的节点
-  "it is a node of the cluster at {server}, which kk did not make": 它是集群 {server} 的节点，该集群不是由 kk 创建的
+  "it is a node of the cluster at {server}, which kk did not create": 它是集群 {server} 的节点，该集群不是由 kk 创建的
   "{name} is installed there": 已安装 {name}
   "{name} is installed there ({}), but not by kk": 已安装 {name}（{}），但不是由 kk 安装的
   "{name} runs there ({}), but kk did not install it": "{name} 正在运行（{}），但不是由 kk 安装的"
-  "The cluster works like this. A new one needs a folder of its own.": 该集群可以继续这样运行；新集群需要使用单独的目录。
-  "Move it away if you no longer need it, or set {field} to an empty folder.": 如果不再需要，请把它移走；否则请把 {field} 设为空目录。
-  "Name a folder that is used for nothing else and has no link in its path.": 请使用没有其他用途、路径中没有符号链接的目录。
-  "{field} leads to {real}, and {} to {}": "{field} 实际指向 {real}，而 {} 指向 {}"
-  "{field} leads to {real}: {owner}": "{field} 实际指向 {real}：{owner}"
-  "{real} holds files that are not kk's: {}": "{real} 中有不属于 kk 的文件：{}"
+  "The running cluster is not affected. A new one needs a dedicated directory.": 该集群可以继续这样运行；新集群需要使用单独的目录。
+  "Move it away if you no longer need it, or set {field} to an empty directory.": 如果不再需要，请把它移走；否则请把 {field} 设为空目录。
+  "Name a directory that is used for nothing else and has no link in its path.": 请使用没有其他用途、路径中没有符号链接的目录。
+  "{field} resolves to {real}, and {} to {}": "{field} 实际指向 {real}，而 {} 指向 {}"
+  "{field} resolves to {real}: {owner}": "{field} 实际指向 {real}：{owner}"
+  "{real} contains files that are not kk's: {}": "{real} 中有不属于 kk 的文件：{}"
   "Give it a new one: `rm /etc/machine-id /var/lib/dbus/machine-id; systemd-machine-id-setup`.": 请重新生成：`rm /etc/machine-id /var/lib/dbus/machine-id; systemd-machine-id-setup`。
   "It has {}.": 它的地址有 {}。
   "List each machine once under `hosts`; one host may have several roles.": 每台机器在 `hosts` 中只能写一次；一台主机可以有多个角色。
@@ -1547,12 +1547,12 @@ messages:
   "the kernel {} has no {feature}, and {because}": 内核 {} 不支持 {feature}，而{because}
   "{says}, which Kubernetes will stop supporting": "{says}，Kubernetes 将不再支持"
   "{says}, which the kubelet of v1.{minor} refuses": "{says}，v1.{minor} 的 kubelet 拒绝使用"
-  "Give etcd an SSD of its own, and name it in spec.etcd.dataDir. On a slow disk, etcd loses its leader under load.": 请为 etcd 使用单独的 SSD，并写入 spec.etcd.dataDir。磁盘太慢时，负载一高 etcd 就会失去 leader。
+  "Give etcd a dedicated SSD, and set spec.etcd.dataDir to it. On a slow disk, etcd loses its leader under load.": 请为 etcd 使用单独的 SSD，并写入 spec.etcd.dataDir。磁盘太慢时，负载一高 etcd 就会失去 leader。
   "the disk of {} needs {:.1} ms for a small synchronous write, and etcd needs {:.0} ms at most": "{} 所在的磁盘同步写入少量数据需要 {} ms，而 etcd 要求不超过 {} ms"
   "Add {arch} to `arches` of the manifest, export again, and bring the new bundle to the site.": 请在清单的 `arches` 中加入 {arch}，重新导出，再把新的制品包送到现场。
   "Correct or remove `arch` of the host.": 请更正或删除主机的 `arch`。
   "Use a distribution with systemd, booted by it.": 请使用以 systemd 启动的发行版。
-  "a control plane should have {CONTROL_PLANE_CPUS} processors, and the host has {}": 控制平面至少需要 {CONTROL_PLANE_CPUS} 核 CPU，这台主机只有 {} 核
+  "a control plane should have {CONTROL_PLANE_CPUS} CPUs, and the host has {}": 控制平面至少需要 {CONTROL_PLANE_CPUS} 核 CPU，这台主机只有 {} 核
   "If it has none, add one that is there after each boot: `ip route add {range} dev {interface}`.": 如果没有，请添加一条重启后仍然有效的路由：`ip route add {range} dev {interface}`。
   "the host has no default route, and may have none to Services ({range}), which network plugins need": 主机没有默认路由，也可能没有到 Service 网段（{range}）的路由，而网络插件需要它
   "a {role} needs {least} MiB of memory, and the host has {mib} MiB": "{role}至少需要 {least} MiB 内存，这台主机只有 {mib} MiB"
@@ -1568,7 +1568,7 @@ messages:
   "port {} is for {}, and {holder}": 端口 {} 要用于{}，但{holder}
   "something listens there": 已有程序正在监听
   "the process {process} listens there": 进程 {process} 正在监听
-  "Free or add space, or mount a larger disk at one of these folders.": 请清理或增加空间，或在其中一个目录上挂载更大的磁盘。
+  "Free or add space, or mount a larger disk at one of these directories.": 请清理或增加空间，或在其中一个目录上挂载更大的磁盘。
   "Free or add space, or set kubernetes.kubeletConfiguration.evictionHard.": 请清理或增加空间，或设置 kubernetes.kubeletConfiguration.evictionHard。
   "{path} has {} free, and {} are needed there for {}": "{path} 只剩 {}，而 {2} 需要 {1}"
   "{path} will have less than {PRESSURE_PERCENT} % of its {} free, and the kubelet then evicts pods": "{path} 的剩余空间将少于总容量 {} 的 {PRESSURE_PERCENT} %，kubelet 会因此驱逐 Pod"
@@ -1617,10 +1617,10 @@ messages:
   "on the connected side, kk upgrade plan --from {from} --to {target} writes a manifest with all of them": 请在联网侧执行 kk upgrade plan --from {from} --to {target}，生成的清单包含途经的所有版本
   "remove {host} with kk delete node and add it again, or upgrade its kubelet first": 请用 kk delete node 移除 {host} 再重新添加，或先升级它的 kubelet
   "set spec.kubernetes.version to the running release or a newer one; only etcd snapshots hold the earlier state": 请把 spec.kubernetes.version 设为当前版本或更新的版本；以前的状态只保存在 etcd 快照中
-  "the API servers are more than one minor apart, {lowest} on {host} and {highest} elsewhere": 各 API server 相差超过一个小版本：{host} 上是 {lowest}，其他主机上是 {highest}
-  "the bundle holds no Kubernetes 1.{minor}, which is needed between {from} and {target}": 制品包里没有 Kubernetes 1.{minor}，从 {from} 升级到 {target} 需要它
-  "the bundle holds no Kubernetes {version}": 制品包里没有 Kubernetes {version}
-  "upgrade the older ones by hand to the next minor first": 请先手工把较旧的升级到下一个小版本
+  "the API servers are more than one minor apart, {lowest} on {host} and {highest} elsewhere": 各 API server 相差超过一个次版本：{host} 上是 {lowest}，其他主机上是 {highest}
+  "the bundle does not contain Kubernetes 1.{minor}, which is needed between {from} and {target}": 制品包里没有 Kubernetes 1.{minor}，从 {from} 升级到 {target} 需要它
+  "the bundle does not contain Kubernetes {version}": 制品包里没有 Kubernetes {version}
+  "upgrade the older ones by hand to the next minor first": 请先手工把较旧的升级到下一个次版本
   "use a bundle with this release, or set spec.kubernetes.version to the release of the bundle": 请使用包含该版本的制品包，或把 spec.kubernetes.version 设为制品包里的版本
   "{host} runs kubelet {version}, which is too old for an API server of {hop}": "{host} 的 kubelet 是 {version}，对 {hop} 的 API server 来说太旧"
   "{host} runs {version}, which is newer than {target}: Kubernetes cannot be downgraded": "{host} 运行的是 {version}，比 {target} 更新：Kubernetes 不能降级"
@@ -1640,7 +1640,7 @@ messages:
   "the jump host {0:?} has no such port: ports are 1 to 65535": 跳板机 {0} 的端口无效：端口范围是 1 到 65535
   "they are more than {MOST_HOPS} jump hosts": 跳板机超过 {MOST_HOPS} 台
   "{0:?} is not a jump host: write [user@]host[:port], and an IPv6 address in brackets": "{0} 不是跳板机的写法：应为 [用户@]主机[:端口]，IPv6 地址要加方括号"
-  "the brackets of \"{0}\" do not hold a range such as [1:10]": "\"{0}\" 的方括号中不是 [1:10] 这样的范围"
+  "the brackets of \"{0}\" do not contain a range such as [1:10]": "\"{0}\" 的方括号中不是 [1:10] 这样的范围"
   "the range of \"{0}\" ends before it begins": "\"{0}\" 的范围终点小于起点"
   "the range of \"{0}\" names more than {LIMIT} hosts": "\"{0}\" 的范围超过 {LIMIT} 台主机"
   "{path} has no name": "{path} 没有名称"
@@ -1652,14 +1652,14 @@ messages:
   "{path} is one of spec.artifact.trustedKeys as well": "{path} 也出现在 spec.artifact.trustedKeys 中"
   "choose an unused address of the same network": 请选择同一网段中未使用的地址
   "internalLoadbalancer: haproxy needs no address, but one is set": "internalLoadbalancer: haproxy 不需要 address，但配置中填写了"
-  "internalLoadbalancer: {balancer} needs the virtual address in address": "internalLoadbalancer: {balancer} 需要在 address 中填写虚拟 IP"
+  "internalLoadbalancer: {balancer} needs the virtual IP in address": "internalLoadbalancer: {balancer} 需要在 address 中填写虚拟 IP"
   "leave address empty": 请把 address 留空
   "name the address of a load balancer, or leave address empty": 请填写负载均衡的地址，或把 address 留空
   "other hosts cannot reach the API servers at {:?}": 其他主机无法通过 {} 访问 API server
   "remove domain": 请删除 domain
   "remove externalDNS: kk writes the name into /etc/hosts of all hosts": 请删除 externalDNS：kk 会把这个域名写入所有主机的 /etc/hosts
   "set internalLoadbalancer: haproxy, or address to that of a load balancer of the site": "请设置 internalLoadbalancer: haproxy，或把 address 设为现场负载均衡的地址"
-  "the site's DNS must lead {} to {}": 现场的 DNS 必须把 {} 解析到 {}
+  "the site's DNS must resolve {} to {}": 现场的 DNS 必须把 {} 解析到 {}
   "with externalDNS: true the site's DNS has the endpoint's address, but another one is set": "externalDNS: true 表示由现场的 DNS 解析 API 入口，但又填写了另一个地址"
   "with haproxy, every host reaches the API servers through itself; leave address empty, or leave internalLoadbalancer empty and use the load balancer at that address": 使用 haproxy 时，每台主机通过自己访问 API server；请把 address 留空，或把 internalLoadbalancer 留空并使用该地址的负载均衡
   "write it into address and remove domain; if nodes of a running cluster use this address for the API, set externalDNS: true": "请把它写入 address 并删除 domain；如果运行中集群的节点正用这个地址访问 API，请设置 externalDNS: true"
@@ -1668,7 +1668,7 @@ messages:
   "{:?} is not an IPv4 address, and {balancer} needs one": "{} 不是 IPv4 地址，而 {balancer} 需要 IPv4 地址"
   "{:?} is the name that every machine has for itself": "{} 是每台机器用来表示自己的名称"
   "{control_planes} control planes need a load balancer in front of them": "{control_planes} 个控制平面前面需要负载均衡"
-  "{} is an address, and domain is the name that leads to one": "{} 是 IP 地址，而 domain 应填写指向它的域名"
+  "{} is an IP address, and domain must be a DNS name": "{} 是 IP 地址，而 domain 应填写指向它的域名"
   "{} is the address of {} already": "{} 已是 {} 的地址"
   "each name has one address in /etc/hosts: give one of them another name": 每个名称在 /etc/hosts 中只能对应一个地址：请修改其中一个
   "the endpoint": API 入口
@@ -1690,25 +1690,25 @@ messages:
   "to turn off the snapshot timer, set backupPeriod: 0": "要关闭定时快照，请设置 backupPeriod: 0"
   "write it as https://192.0.2.21:2379": 写法如 https://192.0.2.21:2379
   "{endpoint:?} is not the URL of an etcd member": "{endpoint} 不是 etcd 成员的 URL"
-  "removing one would remove the other: use two separate folders": 删除其中一个会连带删除另一个：请使用两个独立的目录
+  "removing one would remove the other: use two separate directories": 删除其中一个会连带删除另一个：请使用两个独立的目录
   "spec.registry.containerdDataDir cannot have {letter:?} in it": spec.registry.containerdDataDir 中不能有 {letter}
   "this character has a special meaning in mount options of container file systems": 这个字符在容器文件系统的挂载选项中有特殊含义
-  "use a folder that has no other purpose, such as {}": 请使用没有其他用途的目录，例如 {}
+  "use a directory that has no other purpose, such as {}": 请使用没有其他用途的目录，例如 {}
   "write {plain:?}": 请写成 {plain}
   "{path} cannot be {plain}: {owner}": "{path} 不能是 {plain}：{owner}"
   "{} has \"//\" or \"/.\" in it": "{} 中有 \"//\" 或 \"/.\""
   "{path} has a control character in it, such as a line break": "{path} 中有控制字符，例如换行符"
   "{path} is longer than a path on a host should be": "{path} 超过了主机路径的长度限制"
-  "{} and {} cannot be the same folder": "{} 和 {} 不能是同一个目录"
+  "{} and {} cannot be the same directory": "{} 和 {} 不能是同一个目录"
   "{} cannot be inside {}": "{} 不能位于 {} 之内"
-  "{} cannot hold {}": "{} 不能包含 {}"
-  "use ASCII letters, digits and signs, without blanks, quotes, $, # and backslashes": 只能使用 ASCII 字母、数字和符号，不能有空格、引号、$、# 和反斜杠
+  "{} cannot contain {}": "{} 不能包含 {}"
+  "use ASCII letters, digits and punctuation, without spaces, quotes, $, # and backslashes": 只能使用 ASCII 字母、数字和符号，不能有空格、引号、$、# 和反斜杠
   "use lower-case letters, digits, and single . _ - between them": 请使用小写字母、数字，中间可以有单个的 . _ -
   "write 50Gi": 写法如 50Gi
   "{:?} is not a size": "{} 不是有效的大小"
   "{name:?} cannot be the name of a project in Harbor": "{name} 不能作为 Harbor 的项目名称"
   "{path} cannot be {text:?}": "{path} 不能是 {text}"
-  "{path} has letters that Harbor does not take": "{path} 中有 Harbor 不支持的字符"
+  "{path} contains characters that Harbor does not allow": "{path} 中有 Harbor 不支持的字符"
   "{path} has several addresses, and no sentinelMaster": "{path} 有多个地址，但没有 sentinelMaster"
   "{path} is missing": 缺少 {path}
   "{path}.address must be host:port": "{path}.address 必须是“主机:端口”"
@@ -1724,7 +1724,7 @@ messages:
   "must be an IP address, not {text:?}": 必须是 IP 地址，不能是 {text}
   "must be an address by which other hosts reach this one": 必须是其他主机可以访问的地址
   "must be one address, or an IPv4 address, a comma and an IPv6 address": 必须是一个地址，或用逗号分隔的一个 IPv4 地址和一个 IPv6 地址
-  "name the host's address inside the cluster in internalAddress": 请在 internalAddress 中填写主机在集群内的地址
+  "set internalAddress to the host's address in the cluster network": 请在 internalAddress 中填写主机在集群内的地址
   "spec.hosts[{first}] has the same address {ip}": spec.hosts[{first}] 的地址也是 {ip}
   "spec.hosts[{first}] has the same address {ssh}": spec.hosts[{first}] 的地址也是 {ssh}
   "spec.hosts[{first}] has the same name {:?}": spec.hosts[{first}] 的名称也是 {}
@@ -1778,10 +1778,10 @@ messages:
   "the join network": join 网络
   "{range} for {} has the address {ip} of spec.hosts[{index}] in it": "{}的网段 {range} 中包含 spec.hosts[{index}] 的地址 {ip}"
   "{range} for {} overlaps with {near} for {} ({})": "{}的网段 {range} 与{}的 {near} 重叠（{}）"
-  "{range} is too wide for services: the API server takes /{widest} at the widest": "{range} 作为 Service 网段太大：API server 最大支持 /{widest}"
+  "{range} is too large for Services: the API server allows /{widest} at most": "{range} 作为 Service 网段太大：API server 最大支持 /{widest}"
   "nodes store it: choose another one": 它会保存在节点上：请使用另一个密码
   "write \"{bare}\"": 请写成 "{bare}"
-  "write \"{name}\", and the login in auths": 请写成 "{name}"，并把账号写入 auths
+  "write \"{name}\", and put the credentials in auths": 请写成 "{name}"，并把账号写入 auths
   "write only the name, without a scheme, a port or a path": 只写主机名，不带协议、端口和路径
   "{allowed:?} is not the name of a host, such as auth.registry.example": "{allowed} 不是主机名，写法如 auth.registry.example"
   "{name:?} is not the host name of a registry, such as registry.example:5000": "{name} 不是镜像仓库的主机名，写法如 registry.example:5000"
@@ -1789,7 +1789,7 @@ messages:
   "{path} has a password and no username": "{path} 有密码，但没有用户名"
   "{path} is the address of spec.controlPlaneEndpoint": "{path} 是 spec.controlPlaneEndpoint 的地址"
   "{path} is the address of {}": "{path} 是 {} 的地址"
-  "{path} must be a host name, without a login": "{path} 必须是主机名，不带账号"
+  "{path} must be a host name, without credentials": "{path} 必须是主机名，不带账号"
   "{path} must be a host name, without a scheme": "{path} 必须是主机名，不带协议"
   "{path} must be an IPv4 address": "{path} 必须是 IPv4 地址"
   "{path} must begin with https:// or http://": "{path} 必须以 https:// 或 http:// 开头"
@@ -1826,7 +1826,7 @@ messages:
   "write kubeServiceCIDR": 请改写为 kubeServiceCIDR
   "write multusCNI: {{enabled: true}}, or remove it": "请改写为 multusCNI: {{enabled: true}}，或者删除它"
   "write namespace beside the name of the addon": 请把 namespace 写在 addon 的 name 旁边
-  "{key} has no number between [ and ] that is the place in a list": "{key} 的 [ 和 ] 之间不是列表中的序号"
+  "{key} needs a list index between [ and ]": "{key} 的 [ 和 ] 之间不是列表中的序号"
   "lower-case letters, digits and \"-\", at most 63 of them": 只能使用小写字母、数字和 "-"，最多 63 个字符
   "lower-case letters, digits and \"-\", at most {longest} of them": 只能使用小写字母、数字和 "-"，最多 {longest} 个字符
   "write service.port=80, or all values as a mapping: {{service: {{port: 80}}}}": "请写成 service.port=80，或者把全部参数写成键值对：{{service: {{port: 80}}}}"
@@ -1842,9 +1842,9 @@ messages:
   "both repo and path; name one": 同时填写了 repo 和 path；只能填写一个
   "charts have versions such as 1.2.3; name one of them, not a range": chart 版本的写法如 1.2.3；请指定一个版本，不要写范围
   "contains a user name or password, and the manifest is part of the bundle: remove them": 包含用户名或密码，而清单会写入制品包：请删除它们
-  "is no address: {error}": 不是有效的地址：{error}
+  "is not a valid address: {error}": 不是有效的地址：{error}
   "must begin with {} or {last}": 必须以 {} 或 {last} 开头
-  "names no host": 没有主机名
+  "has no host": 没有主机名
   "neither repo nor path": 没有填写 repo 或 path
   "write a manifest for each type": 请为每种类型单独写一份清单
   "{:?} cannot be the name of a chart": "{} 不能作为 chart 的名称"
@@ -1856,7 +1856,7 @@ messages:
   "{path} is of type {}, and the one before of {}": "{path} 的类型是 {}，而前一个的类型是 {}"
   "{path}.checksum must be the 64 hex digits of a SHA-256": "{path}.checksum 必须是 64 位十六进制的 SHA-256"
   "{path}.version is empty": "{path}.version 为空"
-  "{path}.via names {via:?}, and there is no version to which it would be the way": "{path}.via 填写了 {via}，但没有要升级到的版本"
+  "{path}.via is set to {via:?}, but the version is missing": "{path}.via 填写了 {via}，但没有要升级到的版本"
   "{path}.{key} must be that of os-release, not {text:?}": "{path}.{key} 必须与 os-release 中的相同，不能是 {text}"
   "{version:?} cannot be a version of {name}": "{version} 不能作为 {name} 的版本"
   "{via:?} is not a version of etcd before {}": "{via} 不是早于 {} 的 etcd 版本"
@@ -1885,7 +1885,7 @@ messages:
   "{path} is empty": "{path} 为空"
   "{path} is empty: what follows # is a comment": "{path} 为空：# 后面的内容是注释"
   "{path} must be a list": "{path} 必须是列表"
-  "{path} must be a whole number, not {}": "{path} 必须是整数，不能是{}"
+  "{path} must be an integer, not {}": "{path} 必须是整数，不能是{}"
   "{path} must be between {low} and {high}, and is {number}": "{path} 必须在 {low} 到 {high} 之间，现在是 {number}"
   "{path} must be true or false, not {}": "{path} 必须是 true 或 false，不能是{}"
   "{path} must be {wanted}, not {is}": "{path} 必须是{wanted}，不能是{is}"
@@ -1910,7 +1910,7 @@ messages:
   "the key {key:?} is a duplicate of line {line}": 键 {key} 与第 {line} 行重复
   "the value has a second colon": 值中有第二个冒号
   "this alias is inside the value that it repeats": 这个别名（alias）位于它所引用的值之内
-  "this alias names no anchor above it": 这个别名（alias）前面没有对应的锚点
+  "this alias refers to an undefined anchor": 这个别名（alias）前面没有对应的锚点
   "this is an anchor without a value": 这个锚点（anchor）没有值
   "this is an anchor, and no alias repeats its value": 这是锚点（anchor），但没有别名引用它
   "this is not valid YAML: {}": 不是有效的 YAML：{}
@@ -1927,7 +1927,7 @@ messages:
   "{path} has a character that cannot be seen (U+{code:04X})": "{path} 中有不可见的字符（U+{code:04X}）"
   "{path} has a full-width sign (U+{code:04X}), as a Chinese keyboard types it": "{path} 中有中文输入法输入的全角符号（U+{code:04X}）"
   "{} has only a part of its keys: each dash begins a new element": "{} 只有一部分字段：每个横线都会开始一个新元素"
-  "\\ in double quotes begins a code, and this one does not exist": 双引号中的 \ 是转义符，而这个转义不存在
+  "invalid escape sequence after \\ in double quotes": 双引号中的 \ 是转义符，而这个转义不存在
   "text with # in it needs quotes around it; a comment has a space after its #": "包含 # 的文本要加引号；注释的 # 后面有空格"
   "remove it": 请删除它
   "the bracket is not closed: what follows # is a comment": "括号没有闭合：# 后面的内容是注释"
@@ -1940,7 +1940,7 @@ messages:
   "a full-width space": 全角空格
   "a no-break space": 不换行空格
   "an unusual space": 特殊空格
-  "an invisible character (U+{:04X}) stands here": 这里有不可见的字符（U+{:04X}）
+  "unexpected invisible character (U+{:04X})": 这里有不可见的字符（U+{:04X}）
   "remove this line": 请删除这一行
   "replace it with spaces": 请改成普通空格
   "write \" instead": 请改成 "
@@ -1949,12 +1949,12 @@ messages:
   "{sign} is a full-width sign": "{sign} 是全角符号"
   "{sign} is a full-width colon": "{sign} 是全角冒号"
   "{sign} is not a quote of YAML": "{sign} 不是 YAML 的引号"
-  "{} (U+{:04X}) stands where YAML wants ordinary spaces": 这里应当是普通空格，现在是{}（U+{:04X}）
+  "unexpected {} (U+{:04X}): YAML needs ordinary spaces here": 这里应当是普通空格，现在是{}（U+{:04X}）
   # install
   "the data of etcd can be read on {readable} of {all} members only": "{all} 个成员中，只有 {readable} 个的 etcd 数据可以读取"
   "an addon needs a name, which its release gets.": addon 需要名称，它的 release 使用这个名称。
   "it follows the cluster file: write `monitoring: {{enabled: true}}` or `logging: {{enabled: true}}`.": "它由集群配置文件的其他字段控制：请写 `monitoring: {{enabled: true}}` 或 `logging: {{enabled: true}}`。"
-  "it has its address and its login from monitoring: write `monitoring: {{enabled: true}}`.": "它使用监控的地址和登录方式：请写 `monitoring: {{enabled: true}}`。"
+  "it uses the address and the credentials of monitoring: write `monitoring: {{enabled: true}}`.": "它使用监控的地址和登录方式：请写 `monitoring: {{enabled: true}}`。"
   "kk installs OpenEBS as an addon: name openebs in spec.addons, and basePath in its values.": OpenEBS 以 addon 的方式安装：请在 spec.addons 中加入 openebs，并在它的 values 中设置 basePath。
   "manifests have no values; turn them into a chart.": manifest 不支持 values；请把它做成 chart。
   "key of service accounts": service account 的密钥
@@ -1970,7 +1970,7 @@ messages:
   "line {0} of its answer about certificates cannot be read": 无法识别它返回的证书信息的第 {0} 行
   "it is a CA: replace it with kk certs rotate-ca, which also replaces the certificates that it signed": 这是 CA：请用 kk certs rotate-ca 更换，它签发的证书也会一并更换
   "it is one of {}": 可选的有 {}
-  "it holds no certificate": 其中没有证书
+  "it contains no certificate": 其中没有证书
   "it is larger than {} KiB": 它大于 {} KiB
   "its certificate cannot be read": 无法识别它的证书
   "it is missing, or its key does not match": 它不存在，或与密钥不匹配
@@ -1984,13 +1984,13 @@ messages:
   "etcd's clients": etcd 的客户端
   "etcd's metrics": etcd 的监控指标
   "etcd's peers": etcd 成员之间的通信
-  "the new folder would not have its data": 新目录中没有原来的数据
+  "the new directory would not have its data": 新目录中没有原来的数据
   "check etcd on {host} with kk etcd status": 请用 kk etcd status 检查 {host} 上的 etcd
   "etcd {running} runs, and the bundle has {target}, but no 3.{minor} for the step between them": 正在运行 etcd {running}，制品包里是 {target}，但缺少中间步骤需要的 3.{minor}
   "etcd {running} runs, and {target} is safe only from 3.{minor}.{patch} on, which the bundle does not have": 正在运行 etcd {running}，从 3.{minor}.{patch} 起才能安全升级到 {target}，制品包里没有这样的版本
-  "etcd {running} runs, but the bundle has {target}: etcd cannot be downgraded to an earlier minor": 正在运行 etcd {running}，而制品包里是 {target}：etcd 不能降级到更早的小版本
+  "etcd {running} runs, but the bundle has {target}: etcd cannot be downgraded to an earlier minor": 正在运行 etcd {running}，而制品包里是 {target}：etcd 不能降级到更早的次版本
   "members of etcd {lowest} run beside members of {highest}: {highest} is safe only when no member runs the older release": etcd 成员中同时有 {lowest} 和 {highest}：没有成员运行旧版本时，{highest} 才是安全的
-  "name {version} or a later one of that minor as spec.components.etcd.via of the manifest and export again; kk upgrade plan writes such a manifest": 请在清单的 spec.components.etcd.via 中填写 {version} 或该小版本的更高版本，并重新导出；kk upgrade plan 会生成这样的清单
+  "name {version} or a later one of that minor as spec.components.etcd.via of the manifest and export again; kk upgrade plan writes such a manifest": 请在清单的 spec.components.etcd.via 中填写 {version} 或该次版本的更高版本，并重新导出；kk upgrade plan 会生成这样的清单
   "remove the members of {lowest} with kk delete node, one by one, and add them again": 请用 kk delete node 逐个移除 {lowest} 的成员，再重新添加
   "the etcd release on {host} is not known": 不知道 {host} 上 etcd 的版本
   "use a bundle with etcd v{running} or later": 请使用包含 etcd v{running} 或更高版本的制品包
@@ -2022,14 +2022,14 @@ messages:
   "names of Services, certificates and tokens contain it": Service 的名称、证书和 token 中都包含它
   "no Service could be reached until another program replaces it": 在其他程序代替它之前，所有 Service 都无法访问
   "upgrade to a newer release with kk upgrade": 请用 kk upgrade 升级到更新的版本
-  "Harbor {version} cannot check the certificate of a second Harbor: take 2.15 or later, or give one host the role registry": Harbor {version} 无法校验另一个 Harbor 的证书：请使用 2.15 或更高版本，或只为一台主机指定 registry 角色
+  "Harbor {version} cannot check the certificate of a second Harbor: use 2.15 or later, or give only one host the role registry": Harbor {version} 无法校验另一个 Harbor 的证书：请使用 2.15 或更高版本，或只为一台主机指定 registry 角色
   "cannot write {what}": 无法写入 {what}
   "no host has role {role}": 没有 {role} 角色的主机
   "nothing is known of host {host}": 没有主机 {host} 的信息
   "project {project} has images of the bundle, so spec.registry.harbor.projects.{project}.keepTags could remove images that the cluster needs": 项目 {project} 中有制品包的镜像，spec.registry.harbor.projects.{project}.keepTags 可能会删除集群需要的镜像
   "template {name} cannot be rendered": 无法渲染模板 {name}
-  "the bundle holds no image {reference}": 制品包里没有镜像 {reference}
-  "the bundle holds no {component} for {arch}": 制品包里没有 {arch} 的 {component}
+  "the bundle does not contain the image {reference}": 制品包里没有镜像 {reference}
+  "the bundle does not contain {component} for {arch}": 制品包里没有 {arch} 的 {component}
   "the site has no certificate {name}": 现场没有证书 {name}
   "the site has no passwords for {what}": 现场没有{what}的密码
   "{address} is on no interface of {host}": "{address} 不在 {host} 的任何一块网卡上"
@@ -2062,42 +2062,42 @@ messages:
   "hosts check the registry's certificate with its CA: name that in caFile too.": 主机用 CA 检查镜像仓库的证书：请在 caFile 中也写明这个 CA。
   "kk creates the certificate of the registry that it installs, unless certFile and keyFile name one too.": 由 kk 安装的镜像仓库，其证书由 kk 生成，除非同时用 certFile 和 keyFile 指定。
   "nodes that pull from the registry": 节点从镜像仓库拉取镜像
-  "the new folder would not have its images": 新目录中没有原来的镜像
+  "the new directory would not have its images": 新目录中没有原来的镜像
   "the registry that kk installs has TLS, and its certificate is checked.": 由 kk 安装的镜像仓库使用 TLS，并且会校验证书。
   "kk needs a host of role registry, or the name of the site's own in spec.registry.privateRegistry.": 需要一台 registry 角色的主机，或在 spec.registry.privateRegistry 中填写现场已有的镜像仓库。
   "only the registry that kk installs has a port for nodes; name that of another one in spec.registry.privateRegistry.": 只有 kk 安装的镜像仓库才有节点专用的端口；其他镜像仓库的端口请写在 spec.registry.privateRegistry 中。
-  "Harbor needs a folder name with only ASCII letters, digits, dots, dashes and underscores.": Harbor 的目录名只能使用 ASCII 字母、数字、点、横线和下划线。
+  "Harbor needs a directory name with only ASCII letters, digits, dots, dashes and underscores.": Harbor 的目录名只能使用 ASCII 字母、数字、点、横线和下划线。
   "harbor-ha is Harbor on two hosts; give two hosts the role registry, or write harbor.": harbor-ha 表示在两台主机上安装 Harbor；请为两台主机指定 registry 角色，或改为 harbor。
   "kk installs Harbor on one host or on two.": kk 只支持在一台或两台主机上安装 Harbor。
   "nodes pull from Harbor at its own port, with a robot account that kk creates.": 节点通过 Harbor 自己的端口拉取镜像，使用 kk 创建的 robot 账号。
   "this is the account of Harbor's administrator, which is called admin.": 这是 Harbor 管理员的账号，名称固定为 admin。
-  "in bucket {} at {}, folder \"{}\"": 在 {1} 的 bucket {0} 中，目录 "{2}"
+  "in bucket {} at {}, directory \"{}\"": 在 {1} 的 bucket {0} 中，目录 "{2}"
   "its database {database}, its images {images}": 数据库{database}，镜像{images}
   "on this host": 在这台主机上
   "the images are in the running registry": 镜像都在正在运行的镜像仓库中
   "it cannot be packed": 无法打包
-  "it is no YAML: {reason}": 不是 YAML：{reason}
+  "invalid YAML: {reason}": 不是 YAML：{reason}
   "containerd keeps images in overlay file systems": containerd 用 overlay 文件系统保存镜像
-  "the new folder would not have the images and containers": 新目录中没有原来的镜像和容器
+  "the new directory would not have the images and containers": 新目录中没有原来的镜像和容器
   "KubeSphere 4 has other settings: name kubesphere in spec.addons, with values for its chart ks-core.": "KubeSphere 4 的设置不同：请在 spec.addons 中写上 kubesphere，并填写 chart ks-core 的参数。"
   "kk installs KubeSphere 4, in the version of the bundle. Remove the field.": kk 安装制品包中的 KubeSphere 4。请删除这个字段。
   "health checks of Cilium": Cilium 的健康检查
   "health of the Cilium agent": Cilium agent 的健康状态
   "kk does not install Kata Containers yet.": kk 还不支持安装 Kata Containers。
-  "set this folder with registry.containerdDataDir.": 请用 registry.containerdDataDir 设置这个目录。
+  "set this directory with registry.containerdDataDir.": 请用 registry.containerdDataDir 设置这个目录。
   "a value was changed after it was written": 值在写入后被修改
   "it has control characters in it": 其中有控制字符
   "line {} of the file: {why}": 文件第 {} 行：{why}
   "no JSON can be made": 无法生成 JSON
-  "the value has a single quote in it, and stands between single quotes; use double quotes": 值中有单引号，而它位于单引号之内；请使用双引号
+  "the value contains a single quote and is used between single quotes; use double quotes": 值中有单引号，而它位于单引号之内；请使用双引号
   "the value has a zero byte in it": 值中有零字节
-  "the value has letters in it that cannot be written there": 值中有不能写在这里的字符
+  "the value contains characters that are not allowed there": 值中有不能写在这里的字符
   "the value means something to the shell there; give it to a variable before, as in name={{{{ value }}}}": 这个值在 shell 中有特殊含义；请先赋给变量，例如 name={{{{ value }}}}
-  "the value needs quotes, and is a part of a text without; put the whole text in double quotes": 值需要引号，但它所在的文本没有引号；请给整段文本加双引号
+  "the value needs quotes, but is part of an unquoted string; put the whole string in double quotes": 值需要引号，但它所在的文本没有引号；请给整段文本加双引号
   "kk does not install {chosen} yet; {known} {verb} what it installs.": kk 还不支持安装 {chosen}；目前支持 {known}（{verb}）。
   # run
   "cannot read {} from the bundle": 无法从制品包读取 {}
-  "the host cannot take the files that it needs": 主机无法接收需要的文件
+  "the files that the host needs cannot be copied to it": 主机无法接收需要的文件
   "\"{}\" failed on {}{rest}": 在 {1} 上执行“{0}”失败{rest}
   "; {unfinished} steps are left": ；还有 {unfinished} 个步骤未执行
   "Check that {host} is still up and reachable.": 请检查 {host} 是否仍在运行、能否连接。
@@ -2106,7 +2106,7 @@ messages:
   "When the cause is gone, run the same command again: it continues and skips what is done.": 排除原因后，请重新执行同一条命令：会接着做完，已完成的步骤不会重复。
   "Run the same command again: it continues and skips what is done.": 请重新执行同一条命令：会接着做完，已完成的步骤不会重复。
   "cannot write the journal {}": 无法写入执行记录 {}
-  "stopped before the end: {unfinished} steps are left": 提前停止：还有 {unfinished} 个步骤未执行
+  "stopped with {unfinished} steps left": 提前停止：还有 {unfinished} 个步骤未执行
   "the plan cannot be run: {message}": 无法执行计划：{message}
   "{} steps failed on {}{rest}": "{1} 上有 {0} 个步骤失败{rest}"
   "Hosts copied {} from other hosts.": 主机之间互相传输了 {}。
@@ -2126,18 +2126,18 @@ messages:
   "it took too long": 耗时过长
   "the script ended early": 脚本提前结束
   "the state of the host could not be read": 无法读取主机的状态
-  "Stopping: running steps are being finished. Press Ctrl-C again to stop at once.": 正在停止：等待执行中的步骤完成。再按一次 Ctrl-C 立即停止。
+  "Stopping: running steps are being finished. Press Ctrl-C again to stop immediately.": 正在停止：等待执行中的步骤完成。再按一次 Ctrl-C 立即停止。
   "the state of the host could not be read: {}": 无法读取主机的状态：{}
   "Check the disks of {host}: a file system is mounted read-only.": 请检查 {host} 的磁盘：有文件系统以只读方式挂载。
   "Free some space on {host}.": 请清理 {host} 的磁盘空间。
   "The registry lacks a part of this image. kk registry check lists what is missing, and kk registry repair pushes it.": 镜像仓库缺少该镜像的一部分。kk registry check 列出缺少的内容，kk registry repair 会补传。
-  "Wait until the other kk has ended, or check what runs on {host}.": 请等待另一个 kk 结束，或检查 {host} 上正在运行什么。
-  "Wait until the other run has ended, then run the same command again.": 请等待另一个任务结束，然后重新执行同一条命令。
+  "Wait until the other kk has finished, or check what runs on {host}.": 请等待另一个 kk 结束，或检查 {host} 上正在运行什么。
+  "Wait until the other run has finished, then run the same command again.": 请等待另一个任务结束，然后重新执行同一条命令。
   "kk status --all shows every check.": kk status --all 列出全部检查结果。
   "{host} got no answer to a request. kk status shows which hosts and services run.": "{host} 的请求没有得到响应。kk status 可以查看正在运行的主机和服务。"
   # host
   "the host did not report its system: {}": 主机没有报告自己的系统信息：{!}
-  "commands of an earlier run there did not end within {seconds} s": 上次执行的命令在 {seconds} 秒内没有结束
+  "commands of an earlier run there did not finish within {seconds} s": 上次执行的命令在 {seconds} 秒内没有结束
   "it has {} bytes or more, and not {size}": 大小是 {} 字节或更多，而不是 {size}
   "it printed more than {} MiB": 它的输出超过 {} MiB
   "no shell is named for this machine": 本机没有指定 shell
@@ -2161,9 +2161,9 @@ messages:
   "the server said: {}": 服务器返回：{!}
   "{} sent different host keys for two connections": "{} 在两次连接中给出了不同的主机公钥"
   "it is not an absolute path": 不是绝对路径
-  "more than the {size} bytes that were announced came": 收到的数据超过预告的 {size} 字节
+  "received more than the {size} bytes that were announced": 收到的数据超过预告的 {size} 字节
   "nothing has moved for {} s": "{} 秒内没有传输任何数据"
-  "the command on the host ended with status {}": 主机上的命令以退出码 {} 结束
+  "the command on the host exited with status {}": 主机上的命令以退出码 {} 结束
   "the login shell prints too much": 登录 shell 的输出过多
   "{} of {size} bytes arrived": "{size} 字节中只收到 {} 字节"
   "it complained of more than {} MiB to standard error": 它的错误输出超过 {} MiB
@@ -2216,7 +2216,7 @@ messages:
   "Tried: {}": 尝试过：{}
   "no method that kk supports": 没有 kk 支持的登录方式
   "sshd's log on the host says why; after many failures it closes connections or bans addresses.": 原因见主机上 sshd 的日志；失败次数过多时，它会关闭连接或封禁地址。
-  "the login as {} at {} broke off: {error}. {}": 以 {} 登录 {} 时中断：{error}。{}
+  "the login as {} at {} was interrupted: {error}. {}": 以 {} 登录 {} 时中断：{error}。{}
   "the login at {} did not finish within {} s": 在 {} 上的登录没有在 {} 秒内完成
   "{} refused the login as {}. {}; the server accepts: {}": "{} 拒绝以 {} 登录。{}；服务器接受：{}"
   "Check privateKeyPassphrase of the host.": 请检查该主机的 privateKeyPassphrase。
@@ -2233,19 +2233,19 @@ messages:
   "See proxyJump of the host in the cluster file, and ProxyJump in ~/.ssh/config.": 请查看集群配置文件中该主机的 proxyJump，以及 ~/.ssh/config 中的 ProxyJump。
   "the jump hosts of {text} form a circle": "{text} 的跳板机形成了循环"
   "there are more than {MOST_HOPS} jump hosts on the way through {text}": 经过 {text} 的跳板机超过 {MOST_HOPS} 台
-  "{text:?} names no jump hosts: {error}": "{text} 不是跳板机的写法：{error}"
+  "invalid jump hosts {text:?}: {error}": "{text} 不是跳板机的写法：{error}"
   "sudo did not answer within {} s": sudo 在 {} 秒内没有响应
   "sudo often waits for an unreachable name server; add a line with 127.0.1.1 and the host's name to its /etc/hosts.": sudo 经常因为 DNS 无法访问而等待；请在主机的 /etc/hosts 中加入一行：127.0.1.1 和主机名。
   "the SSH server refuses another session: {error}": SSH 服务器拒绝新的会话：{error}
   "the login shell of {} did not run a script: {}": "{} 的登录 shell 没有执行脚本：{!}"
-  "the script was ended by the signal {}; the kernel does so when memory runs out": 脚本被信号 {} 终止；内存耗尽时，内核会这样做
+  "the script was killed by the signal {}; the kernel does that when memory runs out": 脚本被信号 {} 终止；内存耗尽时，内核会这样做
   "this machine provides no random numbers": 本机无法提供随机数
   "Install the package sudo on the host, or log in as root.": 请在主机上安装软件包 sudo，或以 root 登录。
   "Put the line `Defaults:{user} !requiretty` into /etc/sudoers.d/kk on the host.": 请在主机的 /etc/sudoers.d/kk 中加入一行 `Defaults:{user} !requiretty`。
   "Put the line `{user} ALL=(ALL) ALL` into /etc/sudoers.d/kk on the host.": 请在主机的 /etc/sudoers.d/kk 中加入一行 `{user} ALL=(ALL) ALL`。
   "Set `password` for the host in the cluster file, or put the line `{user} ALL=(ALL) NOPASSWD: ALL` into /etc/sudoers.d/kk on the host.": "请在集群配置文件中为该主机设置 `password`，或在主机的 /etc/sudoers.d/kk 中加入一行 `{user} ALL=(ALL) NOPASSWD: ALL`。"
   "sudo did not accept the password of {user}": sudo 不接受 {user} 的密码
-  "sudo did not run a shell for {user}, and said nothing": sudo 没有为 {user} 启动 shell，也没有任何输出
+  "sudo did not run a shell for {user}, and printed nothing": sudo 没有为 {user} 启动 shell，也没有任何输出
   "sudo did not run a shell for {user}: {said}": sudo 没有为 {user} 启动 shell：{said!}
   "sudo does not let {user} become root": sudo 不允许 {user} 切换为 root
   "sudo needs a password for {user}, but none is set": "{user} 执行 sudo 需要密码，但没有设置"
@@ -2254,9 +2254,9 @@ messages:
   "the user {user} is not root, and sudo is not installed there": 用户 {user} 不是 root，而且主机上没有安装 sudo
   "{} through {}": "{}，经过 {}"
   "it is not an absolute path of a file": 不是文件的绝对路径
-  "no temporary folder could be made: {}": 无法创建临时目录：{}
+  "no temporary directory could be made: {}": 无法创建临时目录：{}
   "the bytes could not be read here: {error}": 无法在本机读取数据：{error}
-  "the signal {signal} ended the command on the host": 主机上的命令被信号 {signal} 终止
+  "the command on the host was killed by the signal {signal}": 主机上的命令被信号 {signal} 终止
   "{total} bytes are there where {size} were announced": 实际有 {total} 字节，而预告的是 {size}
   # image
   "HTTP {} with another range than asked for": HTTP {} 返回的数据范围与请求的不同
@@ -2265,7 +2265,7 @@ messages:
   "the blob ends after {} of {} bytes": blob 共 {1} 字节，只收到 {0} 字节
   "the blob is longer than its {} bytes": blob 的长度超过它的 {} 字节
   "logging in": 登录
-  " by way of the proxy {proxy}": （经代理 {proxy}）
+  " through the proxy {proxy}": （经代理 {proxy}）
   "\"{host}\" cannot be used as a registry: {reason}": "\"{host}\" 不能作为镜像仓库：{reason}"
   "Harbor {host} has no project {project}, and this account may not create it": Harbor {host} 没有项目 {project}，而且当前账号无权创建
   "TLS for registry {host} could not be set up": 无法为镜像仓库 {host} 初始化 TLS
@@ -2277,11 +2277,11 @@ messages:
   "its certificate is made for another name": 它的证书属于另一个名称
   "its certificate is not signed by a CA that is known here": 它的证书不是由已知的 CA 签发的
   "its certificate is not valid at this time; check the clocks on both sides too": 它的证书目前不在有效期内；请同时检查两边的时钟
-  "needs a login": 需要登录
+  "requires credentials": 需要登录
   "no platform": 没有任何平台
   "refuses the user name and password": 不接受用户名和密码
   "registry {host} rejects an incomplete index: that of {image} also names {}, and an image that is named by digest cannot be reduced{said}": 镜像仓库 {host} 不接受不完整的 index：{image} 的 index 还包含 {}，而按摘要指定的镜像无法精简{said!}
-  "registry {} asks for fewer requests ({subject}){said}": 镜像仓库 {} 要求减少请求（{subject}）{said!}
+  "registry {} limits the request rate ({subject}){said}": 镜像仓库 {} 要求减少请求（{subject}）{said!}
   "registry {} did not answer for {seconds} s": 镜像仓库 {} 在 {seconds} 秒内没有响应
   "registry {} did not answer for {seconds} s ({subject})": 镜像仓库 {} 在 {seconds} 秒内没有响应（{subject}）
   "registry {} does not allow this ({subject}){said}": 镜像仓库 {} 不允许这个操作（{subject}）{said!}
@@ -2290,7 +2290,7 @@ messages:
   "registry {} gave an answer that cannot be used ({subject}): {reason}": 镜像仓库 {} 的响应无法使用（{subject}）：{reason}
   "registry {} is too slow ({subject}): {slow}": 镜像仓库 {} 太慢（{subject}）：{slow}
   "registry {} named another address, at host {named}, and kk did not connect to it ({subject}): {barred}": 镜像仓库 {} 指向了主机 {named} 上的另一个地址，kk 没有连接（{subject}）：{barred}
-  "registry {} needs a login": 镜像仓库 {} 需要登录
+  "registry {} requires credentials": 镜像仓库 {} 需要登录
   "registry {} refused with HTTP {status} ({subject}){said}": 镜像仓库 {} 拒绝请求，返回 HTTP {status}（{subject}）{said!}
   "registry {} refuses the user name and password": 镜像仓库 {} 不接受用户名和密码
   "registry {} sent wrong data ({subject}): expected {expected}, got {found}": 镜像仓库 {} 返回了错误的数据（{subject}）：应为 {expected}，实际为 {found}
@@ -2304,7 +2304,7 @@ messages:
   "looking for blob {digest}": 查找 blob {digest}
   "collecting garbage": 清理不再使用的数据
   "it ended with {ended}; its log is in Harbor": 结果是 {ended}；日志在 Harbor 中
-  "it has not ended after 12 hours": 12 小时后仍未结束
+  "it has not finished after 12 hours": 12 小时后仍未结束
   "looking at garbage collection": 查询垃圾回收的状态
   "asking whether it is a Harbor": 确认是否为 Harbor
   "its answer is not understood: {error}": 无法识别它的响应：{error}
@@ -2331,7 +2331,7 @@ messages:
   "its answer names no account": 它的响应中没有账号
   "{what} account {}": "{what}账号 {}"
   "its list has more than {MOST_PAGES} pages": 它的列表超过 {MOST_PAGES} 页
-  "its list is no JSON: {}": 它的列表不是 JSON：{}
+  "its list is invalid JSON: {}": 它的列表不是 JSON：{}
   "its list is too long for a page": 它的列表一页过长
   "its next page has no address": 它的列表没有下一页的地址
   "its next page is on another host": 它的列表下一页在另一台主机上
@@ -2339,7 +2339,7 @@ messages:
   "listing tags": 列出 tag
   "asking how to log in": 查询登录方式
   "asking {} for a token for {}": 向 {} 申请 {} 的 token
-  "it asks for a login in a way that is not supported (Basic and Bearer are)": 它要求的登录方式不受支持（只支持 Basic 和 Bearer）
+  "it requires an unsupported authentication scheme (Basic and Bearer are supported)": 它要求的登录方式不受支持（只支持 Basic 和 Bearer）
   "its token is too large": 它的 token 过长
   "its token server sent no token": 它的 token 服务器没有返回 token
   "entry {position} has the digest \"{digest}\"; only sha256 is supported": 条目 {position} 的摘要是 "{digest}"；只支持 sha256
@@ -2350,7 +2350,7 @@ messages:
   "it is larger than {LARGEST_DOCUMENT} bytes": 它大于 {LARGEST_DOCUMENT} 字节
   "it is not a manifest of a known shape: {0}": 不是已知格式的 manifest：{0}
   "its announced type is \"{announced}\", but its own type is \"{own}\"": 它声明的类型是 "{announced}"，但自身的类型是 "{own}"
-  "its blobs have more than {} GiB, as it says": 它声明的 blob 超过 {} GiB
+  "it declares more than {} GiB of blobs": 它声明的 blob 超过 {} GiB
   "its indexes name indexes, more than {depth} deep": 它的 index 嵌套超过 {depth} 层
   "its media type \"{media_type}\" is not supported": 不支持它的 media type "{media_type}"
   "its schema version is {version}; only 2 is supported. Such images are older than 2017: build or pull the image again": 它的 schema version 是 {version}；只支持 2。这种镜像早于 2017 年：请重新构建或拉取
@@ -2364,24 +2364,24 @@ messages:
   "removing manifest {digest}": 删除 manifest {digest}
   "certificate and key cannot be used together: {reason}": 证书与密钥不能一起使用：{reason}
   "the certificate cannot be used: {0}": 无法使用证书：{0}
-  "the key file holds no private key: a PEM block \"BEGIN PRIVATE KEY\" is needed": 密钥文件中没有私钥：需要 PEM 块 "BEGIN PRIVATE KEY"
+  "the key file contains no private key: a PEM block \"BEGIN PRIVATE KEY\" is needed": 密钥文件中没有私钥：需要 PEM 块 "BEGIN PRIVATE KEY"
   "TLS cannot be set up: {reason}": 无法初始化 TLS：{reason}
   "certificate {position} of the CA file is damaged: {reason}": CA 文件中的第 {position} 个证书已损坏：{reason}
   "the CA certificate is not readable PEM: {reason}": CA 证书不是有效的 PEM：{reason}
-  "the CA file holds no certificate: a PEM block \"BEGIN CERTIFICATE\" is needed": CA 文件中没有证书：需要 PEM 块 "BEGIN CERTIFICATE"
+  "the CA file contains no certificate: a PEM block \"BEGIN CERTIFICATE\" is needed": CA 文件中没有证书：需要 PEM 块 "BEGIN CERTIFICATE"
   "the client certificate and its key cannot be used: {reason}": 无法使用客户端证书及其密钥：{reason}
-  "it is no HTTP: {}": 不是 HTTP：{}
-  "it leads from HTTPS to plain HTTP": 它从 HTTPS 跳转到 HTTP
-  "it leads to an address that is not HTTP": 它跳转到了非 HTTP 的地址
+  "invalid HTTP: {}": 不是 HTTP：{}
+  "it redirects from HTTPS to plain HTTP": 它从 HTTPS 跳转到 HTTP
+  "it redirects to a URL that is not HTTP": 它跳转到了非 HTTP 的地址
   "it was given up": 已放弃发送
-  "its token server leads to another one, which must not see the login": 它的 token 服务器跳转到另一台服务器，不能向其发送登录信息
+  "its token server redirects to another one, which must not get the credentials": 它的 token 服务器跳转到另一台服务器，不能向其发送登录信息
   "it redirected more than {MOST_REDIRECTS} times": 它的跳转超过 {MOST_REDIRECTS} 次
   "its Location is not an address": 它的 Location 不是地址
   "its Location is not text": 它的 Location 不是文本
   "no address can be made for \"{path}\": {error}": 无法为 "{path}" 生成地址：{error}
   "write a host name, with its port if it is not the default one": 请写主机名；端口不是默认值时，一并写上端口
-  "{} by way of the proxy {proxy}": "{}（经代理 {proxy}）"
-  "it is longer than its size says": 长度超过了它声明的大小
+  "{} through the proxy {proxy}": "{}（经代理 {proxy}）"
+  "it is longer than its declared size": 长度超过了它声明的大小
   "it started an upload but sent no address for it": 它开始了上传，但没有返回上传地址
   "mounting blob {digest}": 挂载 blob {digest}
   "the registry has forgotten the upload": 镜像仓库丢失了这次上传
@@ -2389,7 +2389,7 @@ messages:
   "registry {} refuses requests of this size ({}): a proxy in front of it limits them (nginx: client_max_body_size 0)": 镜像仓库 {} 拒绝这么大的请求（{}）：它前面的代理限制了大小（nginx：client_max_body_size 0）
   # fetch
   "registry {host} sent wrong data for {expected} of {repository}: its digest is {actual}": 镜像仓库 {host} 返回的 {repository} 的 {expected} 有误：它的摘要是 {actual}
-  "Another export uses the cache {}; waiting for it to end.": 另一个导出正在使用缓存 {}；等待它结束。
+  "Another export uses the cache {}; waiting for it to finish.": 另一个导出正在使用缓存 {}；等待它结束。
   "cannot be created": 无法创建
   "cannot be locked": 无法锁定
   "cannot be opened": 无法打开
@@ -2397,7 +2397,7 @@ messages:
   "cannot be read": 无法读取
   "cannot be removed": 无法删除
   "cannot be written": 无法写入
-  "{address} (by way of the proxy {proxy})": "{address}（经代理 {proxy}）"
+  "{address} (through the proxy {proxy})": "{address}（经代理 {proxy}）"
   ": it is an HTML page": ：它是 HTML 页面
   "a task of the download ended early": 下载任务提前结束
   "an inventory cannot be kept or read back": 无法保存或读取内容清单
@@ -2409,7 +2409,7 @@ messages:
   "{url} cannot be reached": 无法连接 {url}
   "{url} ended after {actual} bytes where {expected} were announced": "{url} 只返回了 {actual} 字节，而预告的是 {expected}"
   "{url} has the digest {actual}, not {expected}{}": "{url} 的摘要是 {actual}，而不是 {expected}{}"
-  "{url} is a checksum file that says nothing about {file}": 校验和文件 {url} 中没有 {file}
+  "{url} is a checksum file without an entry for {file}": 校验和文件 {url} 中没有 {file}
   "{url} is an HTML page, not the file: it may be an error page or a login page": "{url} 返回的是 HTML 页面，不是文件：可能是错误页面或登录页面"
   "{url} is longer than the {} that it may have": "{url} 超过了上限 {}"
   "{url} is not an address that can be fetched": "{url} 不是可以下载的地址"
@@ -2429,15 +2429,15 @@ messages:
   "cannot be synced to disk": 无法同步到磁盘
   "An interrupted export left an incomplete bundle; its content is used again.": 上次中断的导出留下了不完整的制品包；会继续使用其中的内容。
   "cannot be replaced": 无法替换
-  "cannot be taken apart": 无法拆解
+  "cannot be parsed": 无法拆解
   # bundle
   "chart {name} {version}": chart {name} {version}
   "component {name} {version} {arch}": 组件 {name} {version} {arch}
   "image {reference}": 镜像 {reference}
   "packages of {system} {arch}": "{system} {arch} 的软件包"
   "the end of the archive": 归档末尾
-  "a chart lies under charts/": chart 位于 charts/ 之下
-  "a component lies under files/": 组件位于 files/ 之下
+  "a chart must be under charts/": chart 位于 charts/ 之下
+  "a component must be under files/": 组件位于 files/ 之下
   "artifacts of an image": 镜像的附属内容
   "images of a release": 版本的镜像
   "it has ..": 包含 ..
@@ -2446,7 +2446,7 @@ messages:
   "it is absolute": 是绝对路径
   "it is empty": 为空
   "it is too long for a tar header": 对 tar 头来说太长
-  "packages lie under packages/": 软件包位于 packages/ 之下
+  "packages must be under packages/": 软件包位于 packages/ 之下
   "platforms of an image": 镜像的平台
   "releases of Kubernetes": Kubernetes 版本
   "the layout itself uses this name": 这个名称由制品包格式自己使用
@@ -2508,7 +2508,7 @@ messages:
   "charts have versions such as 1.2.3": chart 版本的写法如 1.2.3
   "it is longer than {LONGEST} bytes": 超过 {LONGEST} 字节
   "it must consist of letters, digits, \"-\", \"_\" and \".\", at most 63 of them, a letter or digit first and last": 只能使用字母、数字、"-"、"_" 和 "."，最多 63 个字符，首尾必须是字母或数字
-  "it must consist of visible ASCII letters": 只能使用可见的 ASCII 字符
+  "it must consist of printable ASCII characters": 只能使用可见的 ASCII 字符
   "it must look like amd64 or arm/v7": 写法必须如 amd64 或 arm/v7
   "it must look like linux/amd64": 写法必须如 linux/amd64
   "media type": media type
@@ -2550,11 +2550,11 @@ messages:
   "the bundle {} cannot be read: {source}": 无法读取制品包 {}：{source}
   "the bundle {} changed since it was verified: {object}": 制品包 {} 在校验之后发生了变化：{object}
   "the bundle {} has format {found}, this kk reads format {FORMAT}: use the kk that came with the bundle": 制品包 {} 的格式是 {found}，当前 kk 支持格式 {FORMAT}：请使用制品包附带的 kk
-  "the bundle {} holds no {entry}": 制品包 {} 中没有 {entry}
+  "the bundle {} does not contain {entry}": 制品包 {} 中没有 {entry}
   "the bundle {} is damaged: {entry} does not have the checksum in bundle.sha256. Copy it again": 制品包 {} 已损坏：{entry} 与 bundle.sha256 中的校验和不符。请重新复制
   "the bundle {} is damaged: {object}. Copy it again": 制品包 {} 已损坏：{object}。请重新复制
   "the bundle {} is refused: {source}": 不接受制品包 {}：{source}
-  "the parts of {} hold another bundle than their headers say; export and split it again": "{} 的分卷与分卷头描述的不是同一个制品包；请重新导出并拆分"
+  "the parts of {} do not contain the bundle that their headers describe; export and split it again": "{} 的分卷与分卷头描述的不是同一个制品包；请重新导出并拆分"
   "{entry} is not in the delta bundle {} itself, and no other bundle or store that was named has it": 增量包 {} 中没有 {entry}，指定的其他制品包和制品库中也没有
   "{entry} of the bundle {} claims {size} bytes; at most {most} are allowed": 制品包 {} 的 {entry} 声明大小为 {size} 字节；最多允许 {most}
   "{entry}, which the delta bundle {} leaves out, cannot be read from {holder}: {source}": 增量包 {} 省略了 {entry}，但无法从 {holder} 读取：{source}
@@ -2570,7 +2570,7 @@ messages:
   "the store at {} cannot be used: {source}": 无法使用制品库 {}：{source}
   "the store {}": 制品库 {}
   "{entry} does not have the content that the inventory says: {source}": "{entry} 的内容与内容清单不符：{source}"
-  "{} is no store of kk: it has no oci-layout": "{} 不是 kk 的制品库：没有 oci-layout"
+  "{} is not a kk store: it has no oci-layout": "{} 不是 kk 的制品库：没有 oci-layout"
   "it has {} and {} bytes": 它有 {} 和 {} 字节
   "it is longer than that": 长度超过了它
   "A part is damaged; kk reads its other copy instead.": 有一个分卷已损坏；kk 改为读取它的另一份副本。
@@ -2599,9 +2599,9 @@ messages:
   "it is not a public key: expected ssh-ed25519, the key in base64, and a name for it": 不是公钥：应为 ssh-ed25519、base64 编码的公钥和它的名称
   "it is a receipt of version {found}; this kk reads up to version {VERSION}": 回执的版本是 {found}；当前 kk 最高支持版本 {VERSION}
   "it is not a receipt": 不是回执
-  "has no check letters": 没有校验字符
-  "has {count} letters, where {full} are expected": 有 {count} 个字符，应为 {full} 个
-  "has {letter:?} in it, which is no letter of a receipt": 中有 {letter}，回执不使用这个字符
+  "has no checksum": 没有校验字符
+  "has {count} characters, where {full} are expected": 有 {count} 个字符，应为 {full} 个
+  "contains {letter:?}, which is not valid in a receipt": 中有 {letter}，回执不使用这个字符
   "is in the place of another line": 应该是另一行
   "is mistyped in several places": 有多处输入错误
   "is mistyped, most likely in group {}": 有输入错误，很可能在第 {} 组
@@ -2614,7 +2614,7 @@ messages:
   "it is not a signature as ssh-keygen writes it": 不是 ssh-keygen 生成的签名
   "it signs a digest by {found}; only sha512 is accepted": 它签名的摘要类型是 {found}；只接受 sha512
   "it carries more than {MOST_ENDORSEMENTS} endorsements": 其中的背书超过 {MOST_ENDORSEMENTS} 个
-  "it does not begin with a signature and go on with endorsements": 开头不是签名，或后面不是背书
+  "it is not a signature followed by endorsements": 开头不是签名，或后面不是背书
   "it is not a text": 不是文本
   "it is a key of type {found}; only ssh-ed25519 signs bundles": 密钥类型是 {found}；只有 ssh-ed25519 可以给制品包签名
   "it is a public key; use the file without .pub": 这是公钥；请使用不带 .pub 的文件
@@ -2623,12 +2623,12 @@ messages:
   "the key cannot be written or used to sign": 无法写入密钥，或无法用它签名
   "the passphrase does not open it": 口令不正确
   # chart
-  "it depends on {}, which its folder charts/ does not hold": 它依赖 {}，但 charts/ 目录中没有
+  "it depends on {}, which is missing from its charts/ directory": 它依赖 {}，但 charts/ 目录中没有
   "it has more than {MOST_ENTRIES} entries": 其中的条目超过 {MOST_ENTRIES} 个
   "it has no {file}": 其中没有 {file}
   "it is not a gzipped tar": 不是 gzip 压缩的 tar
   "it unpacks to more than {} MiB": 解压后超过 {} MiB
-  "its entry {path:?} leads out of the chart": 其中的条目 {path} 指向 chart 之外
+  "its entry {path:?} points outside the chart": 其中的条目 {path} 指向 chart 之外
   "its {file} cannot be read: {reason}": 无法识别其中的 {file}：{reason}
   "its {file} is longer than {} MiB": 其中的 {file} 大于 {} MiB
   "too large": 太大
@@ -2636,9 +2636,9 @@ messages:
   "its thread ended early": 它的线程提前结束
   "the kernel cannot restrict a program's access to files": 内核无法限制程序访问文件
   "the kernel cannot restrict a program's access to the network": 内核无法限制程序访问网络
-  "this program cannot become nobody": 当前程序无法切换为 nobody 用户
+  "cannot switch to the user nobody": 当前程序无法切换为 nobody 用户
   "the chart is larger than {} MiB": chart 大于 {} MiB
-  "{} is neither a file nor a folder; a chart holds nothing else": "{} 既不是文件也不是目录；chart 中只能有文件和目录"
+  "{} is neither a file nor a directory; a chart holds nothing else": "{} 既不是文件也不是目录；chart 中只能有文件和目录"
   "{} is nested too deeply": "{} 嵌套过深"
   "helm cannot be run": 无法运行 helm
   "helm cannot be unpacked": 无法解压 helm
@@ -2646,14 +2646,14 @@ messages:
   "helm has not rendered it in {} s": helm 在 {} 秒内没有完成渲染
   "helm is not run, since it cannot be confined": 没有运行 helm，因为无法限制它的权限
   "it renders to more than {} MiB": 渲染后超过 {} MiB
-  "the archive holds no helm": 归档中没有 helm
+  "the archive does not contain helm": 归档中没有 helm
   "; it has {}": ；现有 {}
   "it has no chart {name}": 其中没有 chart {name}
   "it has no entries": 其中没有条目
   "it has no version {version} of {name}{}": 其中没有 {name} 的版本 {version}{}
   "its index.yaml cannot be read: {reason}": 无法识别它的 index.yaml：{reason}
-  "its index.yaml names {url:?} for {name} {version}, which is no address of a file": 它的 index.yaml 中 {name} {version} 的地址 {url} 不是文件地址
-  "{} lets no programs be run; set TMPDIR to another folder": "{} 不允许运行程序；请把 TMPDIR 设为其他目录"
+  "its index.yaml has the invalid URL {url:?} for {name} {version}": 它的 index.yaml 中 {name} {version} 的地址 {url} 不是文件地址
+  "{} does not allow running binaries; set TMPDIR to another directory": "{} 不允许运行程序；请把 TMPDIR 设为其他目录"
   "{} downloads something when it starts, and fails inside the air gap: {what}.": "{} 启动时要下载内容，在离线环境里会失败：{what}。"
   "{} has the key {key} twice: the last value is used.": "{} 中的键 {key} 出现了两次：使用最后一个值。"
   # disk
@@ -2684,22 +2684,21 @@ messages:
   "an inventory": 内容清单
   "the list of a layer's packages": 镜像层的软件包列表
   "a FIFO": FIFO
-  "a folder": 目录
   "a plain file": 普通文件
   "a socket": socket
   "belongs to the user with the number {0}": 属于编号为 {0} 的用户
   "can be written by every user": 任何用户都可以写入
   "has {0} names (hard links)": 有 {0} 个名称（硬链接）
-  "is {0} and not a folder": 是{0}，不是目录
+  "is {0} and not a directory": 是{0}，不是目录
   "is {0} and not a plain file": 是{0}，不是普通文件
-  "{} {trouble}; kk does not write to it: remove it, or name another place": "{} {trouble}；kk 不会写入它：请删除它，或指定其他位置"
+  "{} {trouble}; kk does not write to it: remove it, or choose another path": "{} {trouble}；kk 不会写入它：请删除它，或指定其他位置"
   "{path} contains {}, but others may read it (mode {mode:04o}): run chmod 600 on it": "{path} 包含{}，但其他用户可以读取（权限 {mode}）：请对它执行 chmod 600"
   "{} cannot be read: {}": 无法读取 {}：{}
-  "{} cannot be written: in the folder {} nothing can be: {}": 无法写入 {}：目录 {} 中不能写入文件：{}
-  "{} cannot be written: there is no folder {}": 无法写入 {}：没有目录 {}
+  "{} cannot be written: in the directory {} nothing can be: {}": 无法写入 {}：目录 {} 中不能写入文件：{}
+  "{} cannot be written: there is no directory {}": 无法写入 {}：没有目录 {}
   "{} is a chain of links without a file": "{} 是一串没有指向文件的链接"
   "{} is {}, but kk writes only plain files": "{} 是{}，而 kk 只写入普通文件"
-  "it did not end within {} seconds": 它在 {} 秒内没有读完
+  "it did not finish within {} seconds": 它在 {} 秒内没有读完
   "it goes on after {}, and {} ends there": 它超过了 {}，而{}到此应该结束
   "it has {}, and {} has at most {}": 它有 {}，而{}最多 {}
   "it is {0} and not a plain file": 它是{0}，不是普通文件
@@ -2715,7 +2714,7 @@ messages:
   "64 hex digits are an image ID, and no registry can be asked for one": 64 位十六进制数是镜像 ID，无法用它向镜像仓库查询
   "a digest must follow the \"@\": sha256: and 64 lower-case hex digits": "\"@\" 后面必须是摘要：sha256: 加 64 位小写十六进制数"
   "it begins with a scheme; write only host/name:tag": 以协议开头；只需写“主机/名称:tag”
-  "it has a login before the registry; write only host/name:tag": 镜像仓库前带有账号；只需写“主机/名称:tag”
+  "it has credentials before the registry; write only host/name:tag": 镜像仓库前带有账号；只需写“主机/名称:tag”
   "it contains {odd:?}": 包含 {odd}
   "its digest is of the kind \"{algorithm}\"; only sha256 is supported": 摘要的类型是 "{algorithm}"；只支持 sha256
   "its name contains {odd:?}": 名称中包含 {odd}
@@ -2743,7 +2742,7 @@ messages:
   "it has neither a client certificate nor a token": 其中没有客户端证书，也没有 token
   "it is not a kubeconfig (line {line})": 不是 kubeconfig（第 {line} 行）
   "it names no {what}{}": 其中没有 {what}{}
-  "it says insecure-skip-tls-verify; kk checks certificates: name the cluster's certificate-authority": 它设置了 insecure-skip-tls-verify，而 kk 会校验证书：请填写集群的 certificate-authority
+  "it sets insecure-skip-tls-verify; kk checks certificates: set the cluster's certificate-authority": 它设置了 insecure-skip-tls-verify，而 kk 会校验证书：请填写集群的 certificate-authority
   "its credentials come from a program, which kk does not run; use one with a client certificate or a token": 它的凭据来自外部程序，kk 不会执行；请使用带客户端证书或 token 的 kubeconfig
   "its server is not an https:// address; kk uses no other": 它的 server 不是 https:// 地址；kk 只支持 HTTPS
   "its {field} is not base64 text": 它的 {field} 不是 base64 文本
@@ -2788,19 +2787,19 @@ messages:
   "write the version into the cluster file: spec.kubernetes.version": 请把版本写入集群配置文件：spec.kubernetes.version
   "{flag} of KubeKey is not needed: {why}.": 不需要 KubeKey 的参数 {flag}：{why}。
   "a manual page cannot be made": 无法生成手册页
-  "cannot make the folder": 无法创建目录
+  "cannot make the directory": 无法创建目录
   "cannot write": 无法写入
-  "name a folder of your own, or use sudo": 请指定你自己的目录，或使用 sudo
-  "--debug and --log-level need a file in this folder, and it cannot be written": "--debug 和 --log-level 需要在当前目录写入文件，但无法写入"
+  "choose a directory that you can write to, or use sudo": 请指定你自己的目录，或使用 sudo
+  "--debug and --log-level need a file in this directory, and it cannot be written": "--debug 和 --log-level 需要在当前目录写入文件，但无法写入"
   "What was done in detail is in {}.": 详细的操作记录在 {} 中。
   "cannot start worker threads": 无法启动工作线程
-  "No folder of the PATH has a program named kk-*.": PATH 的目录中没有名为 kk-* 的程序。
+  "No executable named kk-* was found in PATH.": PATH 的目录中没有名为 kk-* 的程序。
   "{} is never run: {hidden_by} has the same name.": "{} 不会被执行：{hidden_by} 与它同名。"
   "cannot start {}": 无法启动 {}
   "name the cluster file with -f": 请用 -f 指定集群配置文件
   "name one with -o": 请用 -o 指定页面文件
   "there is no page to sign": 没有可以签名的页面
-  "Other patch releases of these minors can be installed too.": 这些小版本的其他补丁版本也可以安装。
+  "Other patch releases of these minors can be installed too.": 这些次版本的其他补丁版本也可以安装。
   "the catalog cannot be read": 无法读取组件目录
   "the version cannot be shown": 无法显示版本
   # digest
@@ -2812,8 +2811,8 @@ messages:
   "it does not begin with a list of packages": 开头不是软件包列表
   "the ISO image is damaged": ISO 镜像已损坏
   "there are packages for apt and for dnf in it": 其中同时有 apt 和 dnf 的软件包
-  "there is no package index at its root; run {0} in the folder that it was made from, then make it again": 根目录下没有软件包索引；请在制作它所用的目录中执行 {0}，然后重新制作
-  "its indexes are in {0}, as on an installation medium, and not at its root; add these folders as package sources to a machine with that system, and run kk artifact packages build there": 它和安装光盘一样，索引在 {0} 中，而不在根目录下；请在一台装有该系统的机器上把这些目录添加为软件源，并在那里执行 kk artifact packages build
+  "there is no package index at its root; run {0} in the directory that it was made from, then make it again": 根目录下没有软件包索引；请在制作它所用的目录中执行 {0}，然后重新制作
+  "its indexes are in {0}, as on an installation medium, and not at its root; add these directories as package sources to a machine with that system, and run kk artifact packages build there": 它和安装光盘一样，索引在 {0} 中，而不在根目录下；请在一台装有该系统的机器上把这些目录添加为软件源，并在那里执行 kk artifact packages build
   "there is no package in it: no file whose name ends with .deb or .rpm": 其中没有软件包：没有以 .deb 或 .rpm 结尾的文件
   "{0:?} cannot be the name of a file in it": "{0} 不能作为其中的文件名"
   # peer
@@ -2837,7 +2836,7 @@ messages:
   "the receiver rejected the message: {0}": 接收者拒绝了消息：{0}
   "the template of messages cannot be used: {0}": 无法使用消息模板：{0}
   "there is no receiver {0:?}": 没有接收者 {0}
-  "this is no notification of Alertmanager: {0}": 不是 Alertmanager 的通知：{0}
+  "this is not an Alertmanager notification: {0}": 不是 Alertmanager 的通知：{0}
   "it has no alerts": 其中没有告警
   "HTTP status {status}, without a valid answer": HTTP 状态码 {status}，且响应无效
   "the address of {} is not valid": "{} 的地址无效"
@@ -2848,7 +2847,7 @@ messages:
   "it cannot be read: {0}": 无法读取：{0}
   "it ends in the middle of an entry": 它在条目中间结束
   "it is not a tar: {what}": 不是 tar：{what}
-  "the size of an entry is no number": 条目的大小不是数字
+  "the size of an entry is not a number": 条目的大小不是数字
   "it is not in this bundle": 不在这个制品包中
   "another version of kk scanned it": 由其他版本的 kk 扫描
   "the image has no package database": 镜像中没有软件包数据库
@@ -2872,7 +2871,7 @@ messages:
   "it decompresses to more than {LARGEST_LAYER} bytes": 解压后超过 {LARGEST_LAYER} 字节
   "it has more than {most} bytes": 它超过 {most} 字节
   "it is a link to another file": 它是指向其他文件的链接
-  "it tells of more than {HEAVIEST} packages and files of theirs": 其中的软件包和文件超过 {HEAVIEST} 个
+  "it lists more than {HEAVIEST} packages and files": 其中的软件包和文件超过 {HEAVIEST} 个
   "its media type {media_type} is not that of a layer that is read": 不支持它的 media type {media_type}
   "it is not a database of packages: {what}": 不是软件包数据库：{what}
   "it lists more than {MOST_PACKAGES} packages": 其中的软件包超过 {MOST_PACKAGES} 个
@@ -2880,14 +2879,14 @@ messages:
   "it has no table Packages": 其中没有 Packages 表
   "a page of its table is of another kind": 表中有一页属于其他类型
   "a page points outside itself": 有一页指向自身之外
-  "a row does not lie in its page": 有一行超出了所在的页
+  "a row is outside its page": 有一行超出了所在的页
   "a row has too many columns": 有一行的列过多
   "a row is shorter than it says": 有一行比声明的短
   "a row is too large": 有一行过长
   "a value is of a kind that does not exist": 有一个值的类型不存在
   "it is not a file of SQLite": 不是 SQLite 文件
   "its pages have an impossible size": 它的页大小无效
-  "its pages lie in a circle, or outside the file": 它的页形成循环，或位于文件之外
+  "its pages form a cycle, or are outside the file": 它的页形成循环，或位于文件之外
 
 # Whole sentences that the code puts together from pieces, or that the search for messages does not find.
   # monitoring, images of charts, the page of an SBOM
@@ -2895,7 +2894,7 @@ messages:
   "{:?} is not the name of an alert": "{:?} 不是告警名称"
   "{matcher:?} does not match labels": "{matcher:?} 不是有效的标签匹配条件"
   "{path} would silence every alert: name an alert or a host": "{path} 会静默所有告警：请指定告警或主机"
-  "{path}.host is no host of spec.hosts: {:?}": "{path}.host 不是 spec.hosts 中的主机：{:?}"
+  "{path}.host is not in spec.hosts: {:?}": "{path}.host 不是 spec.hosts 中的主机：{:?}"
   "a stream of Kubernetes objects": Kubernetes 对象流
   "helm dependency update {} fetches them": 执行 helm dependency update {} 可以下载它们
   "name a manifest with -m and a cluster file with -f": 请用 -m 指定清单，用 -f 指定集群配置文件
@@ -2909,7 +2908,7 @@ messages:
   "the SBOM has more than {} MiB, too much for a page": SBOM 超过 {} MiB，无法生成页面
   "the SBOM of the bundle cannot be read": 无法读取制品包的 SBOM
   "the page cannot be rendered": 无法生成页面
-  "with -o FILE.json it is written for programs": 用 -o FILE.json 可以输出供程序读取的格式
+  "-o FILE.json writes it as JSON": 用 -o FILE.json 可以输出供程序读取的格式
   "it cannot be read": 无法读取
   # settings that do without a feature of the kernel
   "set network.calico.ipipMode to Never and network.calico.vxlanMode to Always": 把 network.calico.ipipMode 设为 Never，把 network.calico.vxlanMode 设为 Always
@@ -2918,13 +2917,13 @@ messages:
   # src/cli/kubekey.rs
   "it is called kk cri migrate. Set spec.kubernetes.containerManager to containerd in the cluster file first": 该命令是 kk cri migrate。请先在集群配置文件中把 spec.kubernetes.containerManager 设为 containerd
   # src/image/docker/forward.rs
-  "it leads to {0}; if that host belongs to the registry, add it to allowedHosts in spec.registry.auths": 它重定向到 {0}；如果该主机属于这个镜像仓库，请把它加入 spec.registry.auths 的 allowedHosts
+  "it redirects to {0}; if that host belongs to the registry, add it to allowedHosts in spec.registry.auths": 它重定向到 {0}；如果该主机属于这个镜像仓库，请把它加入 spec.registry.auths 的 allowedHosts
   # src/image/docker/hosts.rs
   "cannot read {path}": 无法读取 {path}
   "{0:?} is not the name of a registry": "{0:?} 不是镜像仓库的名称"
   "{path} is not a hosts.toml as containerd has it": "{path} 不是 containerd 的 hosts.toml 格式"
   # src/install/runtime/docker.rs
-  "Harbor needs a Docker of its own: give {} no other role, or set containerManager to containerd.": Harbor 需要自己的 Docker：不要给 {} 其他角色，或者把 containerManager 设为 containerd。
+  "Harbor needs a dedicated Docker: give {} no other role, or set containerManager to containerd.": Harbor 需要自己的 Docker：不要给 {} 其他角色，或者把 containerManager 设为 containerd。
   "the registry proxy for Docker": Docker 的镜像仓库代理
   "kk collects logs only from containerd. Set containerManager to containerd, or remove the field.": kk 只收集 containerd 的日志。请把 containerManager 设为 containerd，或者删除这个字段。
   # src/install/runtime/mod.rs
@@ -2939,9 +2938,9 @@ messages:
   "{digest} is not the manifest of an image": "{digest} 不是镜像的 manifest"
   "{} has no digest": "{} 没有摘要"
   "compare the file with the original, and copy it again": 请与原文件比较，并重新复制
-  "what {} holds cannot be kept": 无法保存 {} 里的内容
-  "{} cannot be read to its end": 无法完整读取 {}
-  "{} has other bytes than its name says": "{} 的内容与名称不符"
+  "the content of {} cannot be stored": 无法保存 {} 里的内容
+  "{} cannot be read completely": 无法完整读取 {}
+  "the content of {} does not match its digest": "{} 的内容与名称不符"
   "{} is damaged: {reason}": "{} 已损坏：{reason}"
   "{} is not an artifact of KubeKey: it has no images/index.json": "{} 不是 KubeKey 的制品：其中没有 images/index.json"
   # src/jobs/create/manifest/closure.rs
@@ -2973,7 +2972,7 @@ messages:
   # src/host/local.rs
   "the shell of this machine did not run a script: {complaint}": "本机的 shell 没有执行脚本：{complaint}"
   # src/host/machine.rs
-  "run kk on that host; to reach it from here over SSH, remove its connector from the cluster file, and copy the .kk folder too": 请在那台主机上运行 kk；如果要从这里通过 SSH 访问它，请删除集群配置文件中它的 connector，并把 .kk 目录一起复制过来
+  "run kk on that host; to reach it from here over SSH, remove its connector from the cluster file, and copy the .kk directory too": 请在那台主机上运行 kk；如果要从这里通过 SSH 访问它，请删除集群配置文件中它的 connector，并把 .kk 目录一起复制过来
   "{host}: the cluster file names this host as the machine where kk runs, and this is another machine: {difference}": "{host}: 集群配置文件指定这台主机是运行 kk 的机器，但本机是另一台机器：{difference}"
   # src/jobs/create/this_machine.rs
   "a machine with Internet access makes one: kk create manifest --with-kubernetes v1.35.4 --with-registry, then kk artifact export -m manifest-sample.yaml": "请在能访问互联网的机器上制作：先执行 kk create manifest --with-kubernetes v1.35.4 --with-registry，再执行 kk artifact export -m manifest-sample.yaml"
@@ -2981,21 +2980,21 @@ messages:
   "choose one with --with-kubernetes": 请用 --with-kubernetes 选择一个
   "choose the one that other hosts reach, with --address": 请用 --address 指定其他主机能访问的地址
   "give a network interface an address, or name one with --address": 请为网卡配置地址，或用 --address 指定
-  "name the cluster file with -f: this folder has {file}": "请用 -f 指定集群配置文件：当前目录有 {file}"
+  "name the cluster file with -f: this directory has {file}": "请用 -f 指定集群配置文件：当前目录有 {file}"
   "run the same command with sudo, or name a cluster file for other hosts with -f": 请用 sudo 运行同一条命令；如果要安装其他主机，请用 -f 指定集群配置文件
   "spec.addons does not name local-path": spec.addons 中没有 local-path
   "the host's address": 主机地址
   "there is no bundle to install from: name one with -a FILE": "没有可用于安装的制品包：请用 -a 文件 指定"
-  "this folder cannot be read": 无法读取当前目录
-  "this machine cannot be looked at; nothing was changed": 无法读取本机状态；没有做任何改动
+  "this directory cannot be read": 无法读取当前目录
+  "this machine cannot be inspected; nothing was changed": 无法读取本机状态；没有做任何改动
   "this machine does not have the address {wanted}": 本机没有地址 {wanted}
   "this machine has no IPv4 address that other hosts could reach; nothing was changed": 本机没有其他主机能访问的 IPv4 地址；没有做任何改动
   "this machine has several addresses and no default route; nothing was changed": 本机有多个地址，但没有默认路由；没有做任何改动
-  "to install a cluster on this machine alone, run the command without -f in an empty folder": 如果只在本机安装集群，请在空目录中不带 -f 运行此命令
+  "to install a cluster on this machine alone, run the command without -f in an empty directory": 如果只在本机安装集群，请在空目录中不带 -f 运行此命令
   "to install other hosts than this machine, name a cluster file with -f; kk create config writes one": 如果要安装其他主机，请用 -f 指定集群配置文件；kk create config 可以生成
   "without a cluster file, kk installs a cluster on this machine, and must run as root": 没有指定集群配置文件时，kk 会在本机安装集群，必须以 root 身份运行
   "{field} is {has}, and the command line says {wanted}": "{field} 是 {has}，而命令行指定的是 {wanted}"
-  "{} of an earlier run says something else than the command line": 之前运行写入的 {} 与命令行参数不一致
+  "{} of an earlier run conflicts with the command line": 之前运行写入的 {} 与命令行参数不一致
 
 composed:
   # Lines below an error: those of a file's mistakes and of a step's causes.
@@ -3043,8 +3042,8 @@ composed:
   "kk does not install {chosen} yet; {known} are what it installs.": kk 还不支持安装 {chosen}；目前支持 {known}。
   "it belongs to the operating system": 它属于操作系统
   "it belongs to {name}": 它属于 {name}
-  "it contains other folders of the system": 其中有系统的其他目录
-  "it is a home folder": 它是用户的主目录
+  "it contains other directories of the system": 其中有系统的其他目录
+  "it is a home directory": 它是用户的主目录
   "the operating system empties it": 操作系统会清空它
   # Checks before an installation.
   "the command {name}": 命令 {name}
@@ -3110,7 +3109,7 @@ composed:
   "line {line}: {name} in spec.roleGroups.{role}": 第 {line} 行：spec.roleGroups.{role} 中的 {name}
   # Parts of steps, as plans and differences name them.
   "file {path}": 文件 {path}
-  "folder {path}": 目录 {path}
+  "directory {path}": 目录 {path}
   "unit {name}": 服务 {name}
   "link {path} to {target}": 链接 {path}（指向 {target}）
   "{name} unpacked in {folder}": 解压到 {folder} 的 {name}
@@ -3144,7 +3143,7 @@ composed:
   "parts {numbers} of {count} of {name} are missing": "{name} 共 {count} 卷，缺少第 {numbers} 卷"
   "{file} is signed by {signer}, endorsed by {by}": "{file} 由 {signer} 签名，{by} 为它背书"
   # Registries: what was asked, and of which repository.
-  "{subject}, by way of the proxy {proxy}": "{subject}，经代理 {proxy}"
+  "{subject}, through the proxy {proxy}": "{subject}，经代理 {proxy}"
   "reading manifest {target} of {repository}": 读取 manifest {target}（{repository}）
   "looking for manifest {target} of {repository}": 查找 manifest {target}（{repository}）
   "writing manifest {target} of {repository}": 写入 manifest {target}（{repository}）
@@ -3199,7 +3198,7 @@ composed:
   "{path} must be text, not {is}": "{path} 必须是文本，不能是{is}"
   "{path} must be a list, not {is}": "{path} 必须是列表，不能是{is}"
   "{path} must be keys with values, not {is}": "{path} 必须是键值对，不能是{is}"
-  "registry {host} needs a login ({subject}){said}": 镜像仓库 {host} 需要登录（{subject}）{said!}
+  "registry {host} requires credentials ({subject}){said}": 镜像仓库 {host} 需要登录（{subject}）{said!}
   "registry {host} refuses the user name and password ({subject}){said}": 镜像仓库 {host} 不接受用户名和密码（{subject}）{said!}
   "looking for account {name}": 查找账号 {name}
   "setting the secret of account {name}": 设置账号 {name} 的密钥
@@ -3261,7 +3260,7 @@ composed:
   "The project ended in January 2026 and gets no more fixes. Its developers recommend Headlamp: name the addon headlamp instead. Users log in with the token of a ServiceAccount that you create. Graphs need the addon metrics-server.": "项目已于 2026 年 1 月终止，不再修复问题。它的开发者推荐 Headlamp：请改用 addon headlamp。用户用 ServiceAccount 的 token 登录，ServiceAccount 要自己创建。图表需要 addon metrics-server。"
   "KubeSphere 4, a web interface to manage clusters and their users": "KubeSphere 4，管理集群和用户的 Web 界面"
   "Since July 2025 its maker, QingCloud, no longer offers the chart and the images for download. Without copies of your own, name the addon headlamp instead. Export copies with --mirror. By its licence you need QingCloud's permission to sell it, to offer it as a service, or to hand it to others, also in a bundle. Set authentication.adminPassword in the values of the addon: before that, nobody can log in as admin. Its extensions need images of their own; add them to the manifest.": "2025 年 7 月起，青云不再提供 chart 和镜像下载。自己没有保存的话，请改用 addon headlamp。导出自己保存的副本要用 --mirror。按照许可证，销售、作为服务提供或交给他人（包括放在制品包里）都需要青云的许可。请在 addon 的 values 里设置 authentication.adminPassword，否则 admin 无法登录。扩展组件需要各自的镜像，请写进清单。"
-  "Volumes in folders on nodes, as the default storage class": "使用节点目录的存储卷，默认 StorageClass"
+  "Volumes in directories on nodes, as the default storage class": "使用节点目录的存储卷，默认 StorageClass"
   "Logs of all pods in VictoriaLogs, with a page to search them": "用 VictoriaLogs 保存全部 Pod 的日志，带搜索页面"
   "Logs in Grafana Loki, on one volume": "用 Grafana Loki 保存日志，只有一个存储卷"
   "Loki has the licence AGPL-3.0, which also applies to the copy of its image in your bundle. To search the logs, add the data source http://loki.loki.svc:3100 to a Grafana of your own. Loki asks for no password: every pod can read the logs. The addon fluent-bit sends it the logs of all pods.": "Loki 的许可证是 AGPL-3.0，也适用于制品包里的镜像。要搜索日志，请在自己的 Grafana 里添加数据源 http://loki.loki.svc:3100。Loki 没有密码，任何 Pod 都能读取日志。addon fluent-bit 会把全部 Pod 的日志发给它。"
@@ -3271,13 +3270,13 @@ composed:
   "Describe each network in a NetworkAttachmentDefinition, and name it in the annotation k8s.v1.cni.cncf.io/networks of pods. The usual CNI plugins are on every node, macvlan and ipvlan among them.": "每个网络写成一个 NetworkAttachmentDefinition，再在 Pod 的注解 k8s.v1.cni.cncf.io/networks 里写上它的名称。常用的 CNI 插件每个节点上都有，包括 macvlan 和 ipvlan。"
   "Nacos, a registry of services and their configuration": "服务注册与配置中心 Nacos"
   "One server with its own database, without replicas. Clients connect to nacos.nacos.svc:8848 and have to log in. The password of the user nacos is in the Secret nacos.": "只有一个服务器，自带数据库，没有副本。客户端连接 nacos.nacos.svc:8848，需要登录。用户 nacos 的密码在 Secret nacos 里。"
-  "Volumes in folders of an existing NFS server": "使用已有 NFS 服务器上的目录作为存储卷"
+  "Volumes in directories of an existing NFS server": "使用已有 NFS 服务器上的目录作为存储卷"
   "Set nfs.server and nfs.path in the values of the addon, and install the NFS client on every node. The latest release is of March 2023.": "请在 addon 的 values 里设置 nfs.server 和 nfs.path，并在每个节点上安装 NFS 客户端。最新版本发布于 2023 年 3 月。"
   "Nightingale, another web interface for the metrics and alerts of the addon monitoring": "夜莺，addon monitoring 的指标和告警的另一种 Web 界面"
   "Also set monitoring.enabled in the cluster file. Log in as root; the password is in the Secret nightingale. Its alert rules are its own: those of monitoring stay in Alertmanager.": "集群配置文件里还要启用 monitoring.enabled。用户名是 root，密码在 Secret nightingale 里。它有自己的告警规则，monitoring 的规则仍然在 Alertmanager 里。"
-  "Labels of nodes that name their hardware, such as GPUs and processor features": "用标签标出节点的硬件，例如 GPU 和 CPU 特性"
+  "Labels of nodes that name their hardware, such as GPUs and CPU features": "用标签标出节点的硬件，例如 GPU 和 CPU 特性"
   "Node conditions for kernel problems, such as a read-only file system": "把内核问题写入节点状态，例如文件系统变为只读"
-  "Volumes in folders on nodes, with OpenEBS Local PV Hostpath": "使用节点目录的存储卷，由 OpenEBS Local PV Hostpath 提供"
+  "Volumes in directories on nodes, with OpenEBS Local PV Hostpath": "使用节点目录的存储卷，由 OpenEBS Local PV Hostpath 提供"
   "A volume stays on the node where it was created, and has no replicas. The StorageClass is openebs-hostpath; it is not the default one.": "存储卷留在创建它的节点上，没有副本。StorageClass 是 openebs-hostpath，它不是默认的 StorageClass。"
   "Operator for Ceph, which provides block, file and object storage on the disks of nodes": "Ceph 的 operator，用节点的磁盘提供块、文件和对象存储"
   "The operator alone provides no storage: then create a CephCluster with cephVersion.image quay.io/ceph/ceph:v20.2.4. Ceph needs empty disks or partitions, on three nodes for three copies. Pods cannot mount its volumes without the addon ceph-csi-drivers.": "operator 本身不提供存储：还要创建 CephCluster，其中 cephVersion.image 为 quay.io/ceph/ceph:v20.2.4。Ceph 需要空的磁盘或分区，保存三份副本需要三个节点。没有 addon ceph-csi-drivers，Pod 无法挂载它的存储卷。"
@@ -3308,7 +3307,7 @@ parts:
   "Wait until the API server answers at {address}": 等待 API server 在 {address} 响应
   "Start {name} with it": 按新配置启动 {name}
   "Wait until {name} runs with this configuration": 等待 {name} 按新配置运行
-  Remove the virtual address: 移除虚拟 IP
+  "Remove the virtual IP": 移除虚拟 IP
   "Take the snapshot {name}": 创建快照 {name}
   Record that the host is an etcd member: 记录该主机是 etcd 成员
   "Add {name} to etcd as a learner": 把 {name} 以 learner 身份加入 etcd
@@ -3397,7 +3396,7 @@ parts:
   "Install release {name}": 安装 release {name}
   Stop all pods: 停止所有 Pod
   Stop remaining containers and unmount their file systems: 停止剩余的容器，并卸载它们的文件系统
-  Remove empty folders: 删除空目录
+  "Remove empty directories": 删除空目录
   Remove the snapshots of etcd: 删除 etcd 的快照
   "Remove {folder} if it is empty": 如果 {folder} 是空的，就删除它
   Remove the units from systemd: 从 systemd 移除服务
@@ -3428,7 +3427,7 @@ parts:
   Lead the kubelet to containerd: 让 kubelet 使用 containerd
   "Record the runtime of {node}": 记录 {node} 的容器运行时
   "Pull {reference}": 拉取 {reference}
-  "Mark {path} as the data folder of {name}": 把 {path} 标记为 {name} 的数据目录
+  "Mark {path} as the data directory of {name}": 把 {path} 标记为 {name} 的数据目录
   "Run the script {name}": 执行脚本 {name}
   Remove the route to Services: 删除到 Service 的路由
   Check where Harbor has its data: 检查 Harbor 的数据目录

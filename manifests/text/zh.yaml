@@ -138,10 +138,10 @@ commands:
     help: |-
       为本现场回答应用的问题
 
-      答案写入集群配置文件或 kubeconfig 旁边的 NAME.settings.yaml，只问文件里还没有回答的问题。文件里不保存密码：kk app deploy 会生成密码，或从你指定的文件读取。
+      配置值写入集群配置文件或 kubeconfig 旁边的 NAME.settings.yaml，只问文件里还没有回答的问题。文件里不保存密码：kk app deploy 会生成密码，或从你指定的文件读取。
     arguments:
       name: 应用在本现场的名称，例如 shop-test：在单独的命名空间里再装一份同样的应用
-      settings: 保存答案的文件，代替集群配置文件或 kubeconfig 旁边的 NAME.settings.yaml
+      settings: 设置文件，代替集群配置文件或 kubeconfig 旁边的 NAME.settings.yaml
       yes: 不提问：使用默认值，其余设置留空
       filename: 集群配置文件
       kubeconfig: 不是由 kk 安装的集群的 kubeconfig，例如 OpenShift 或 RKE2
@@ -153,7 +153,7 @@ commands:
       先备份和迁移数据，再升级全部服务。任何一步失败，服务和数据一起回滚到原来的版本。可以重复执行：中断的升级会继续，已经符合要求时不做改动。
     arguments:
       name: 应用在本现场的名称，例如 shop-test：在单独的命名空间里再装一份同样的应用
-      settings: 保存答案的文件，代替集群配置文件或 kubeconfig 旁边的 NAME.settings.yaml
+      settings: 设置文件，代替集群配置文件或 kubeconfig 旁边的 NAME.settings.yaml
       skip_backup: 变更前不备份，例如数据存储无法启动时；迁移可能因此无法回滚
       secret_applied: 数据存储已经使用这个保密设置的新值；可以重复
       filename: 集群配置文件
@@ -238,7 +238,7 @@ commands:
       kubeconfig: 不是由 kk 安装的集群的 kubeconfig，例如 OpenShift 或 RKE2
       name: 应用的名称
       values: 新的值；机密或文件请写 SETTING=@FILE
-      settings: 保存答案的文件，代替集群配置文件或 kubeconfig 旁边的 NAME.settings.yaml
+      settings: 设置文件，代替集群配置文件或 kubeconfig 旁边的 NAME.settings.yaml
       secret_applied: 数据存储中已经是该机密设置的新值；可以重复指定
   app backup:
     help: |-
@@ -1062,9 +1062,9 @@ commands:
 
   upgrade:
     help: |-
-      把集群逐个小版本升级到集群配置文件里写的 Kubernetes 版本
+      把集群逐个次版本升级到集群配置文件里写的 Kubernetes 版本
 
-      一个制品包带齐途经的所有版本。每升一个小版本之前，先把镜像放到所有节点，并取回一份 etcd 快照；然后逐台升级控制平面，再分批排空并升级工作节点。中断或在某台主机上停下后，重新执行同一条命令即可继续。
+      一个制品包带齐途经的所有版本。每升一个次版本之前，先把镜像放到所有节点，并取回一份 etcd 快照；然后逐台升级控制平面，再分批排空并升级工作节点。中断或在某台主机上停下后，重新执行同一条命令即可继续。
     arguments:
       artifact: *site_artifact
       filename: 集群配置文件；spec.kubernetes.version 是要升级到的版本
@@ -1087,11 +1087,11 @@ commands:
     help: |-
       列出两个版本之间途经的版本，并生成包含它们的清单
 
-      在联网侧使用；带 --kubeconfig 时在内网使用。kubeadm 只能逐个小版本升级，不能跳过。清单包含途经的每个版本所需的内容，导出的一个制品包就能让 kk upgrade 完成全程。
+      在联网侧使用；带 --kubeconfig 时在内网使用。kubeadm 只能逐个次版本升级，不能跳过。清单包含途经的每个版本所需的内容，导出的一个制品包就能让 kk upgrade 完成全程。
     arguments:
       from: 集群当前的版本
       to: 要升级到的版本
-      via: 途经的版本，代替 kk 已知的该小版本最新版；可以重复
+      via: 途经的版本，代替 kk 已知的该次版本最新版；可以重复
       runtime: *runtime
       manifest: 要写入的文件；- 表示标准输出
       kubeconfig: 同时携带这个 kubeconfig 对应的集群正在使用的镜像

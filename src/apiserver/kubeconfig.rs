@@ -153,7 +153,7 @@ fn server(cluster: &KubeconfigCluster) -> Result<String, KubeconfigError> {
 fn authority(cluster: &KubeconfigCluster, folder: &Path) -> Result<String, KubeconfigError> {
     if cluster.insecure_skip_tls_verify {
         let reason =
-            "it says insecure-skip-tls-verify; kk checks certificates: name the cluster's certificate-authority";
+            "it sets insecure-skip-tls-verify; kk checks certificates: set the cluster's certificate-authority";
         return Err(KubeconfigError::Unsupported(reason));
     }
     let data = &cluster.certificate_authority_data;

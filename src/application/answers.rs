@@ -78,7 +78,7 @@ impl Answers {
 /// Reads a file of answers.
 pub fn read(source: &ParsedFile, settings: &[Setting]) -> Result<GivenAnswers, Diagnostics> {
     let mistakes = |given: &GivenAnswers| given.iter().filter_map(|(name, one)| mistake(settings, name, one)).collect();
-    source.check("Settings", mistakes, |_| Some("a second document; a file of answers has one".into()))
+    source.check("Settings", mistakes, |_| Some("a second document; a settings file has one".into()))
 }
 
 /// What is wrong with an answer. Settings that the application has no more are passed over.
@@ -88,10 +88,10 @@ fn mistake(settings: &[Setting], name: &str, given: &GivenAnswer) -> Option<Prob
     let wrong = |message: String| Some(Problem::new(path.clone(), message));
     match given {
         GivenAnswer::File(_) if setting.secret || setting.file => None,
-        GivenAnswer::File(_) => wrong(format!("{name} is no secret and no file: write the answer itself")),
+        GivenAnswer::File(_) => wrong(format!("{name} is neither a secret nor a file: write the value itself")),
         GivenAnswer::Text(_) if setting.secret || setting.file => {
             // The answer is not repeated: it may be the password.
-            let hint = format!("write it into a file of its own, and {name}: {{file: FILE}} here");
+            let hint = format!("put it into a separate file, and write {name}: {{file: FILE}} here");
             let message = match setting.secret {
                 true => format!("{name} is a secret and must not be in this file"),
                 false => format!("{name} is the content of a file"),
@@ -99,7 +99,7 @@ fn mistake(settings: &[Setting], name: &str, given: &GivenAnswer) -> Option<Prob
             Some(Problem::new(path, message).hint(hint))
         }
         GivenAnswer::Text(text) => {
-            unfit(setting, text).and_then(|reason| wrong(format!("the answer to {name} {reason}")))
+            unfit(setting, text).and_then(|reason| wrong(format!("the value of {name} {reason}")))
         }
     }
 }
@@ -113,7 +113,7 @@ pub fn unfit(setting: &Setting, text: &str) -> Option<String> {
         SettingType::Text => None,
         SettingType::Boolean => boolean(text).is_none().then(|| "must be true or false".to_owned()),
         SettingType::Number => {
-            let Ok(number) = text.parse::<i64>() else { return Some("must be a whole number".to_owned()) };
+            let Ok(number) = text.parse::<i64>() else { return Some("must be an integer".to_owned()) };
             let (low, high) = (setting.min.unwrap_or(i64::MIN), setting.max.unwrap_or(i64::MAX));
             let limits = match (setting.min, setting.max) {
                 (Some(min), Some(max)) => format!("must be from {min} to {max}"),
@@ -282,10 +282,10 @@ mod tests {
 
     #[test]
     fn wrong_answers_are_told_where_they_stand_and_no_secret_is_shown() {
-        assert_eq!(mistakes("workers: 12\n"), "1: the answer to workers must be from 1 to 9");
+        assert_eq!(mistakes("workers: 12\n"), "1: the value of workers must be from 1 to 9");
         assert_eq!(
             mistakes("domain: x\nsearch: perhaps\nsize: huge"),
-            "2: the answer to search must be true or false\n3: the answer to size must be one of small, large"
+            "2: the value of search must be true or false\n3: the value of size must be one of small, large"
         );
         let told = mistakes("password: hunter2");
         assert!(told.contains("is a secret") && !told.contains("hunter2"), "{told}");

@@ -9,7 +9,7 @@ use crate::manifest::{
     Components, FileSource, ManifestChart, ManifestComponent, ManifestFile, ManifestImage, ManifestSpec,
 };
 
-/// The folder of Applications and their files in a bundle, below `files/`.
+/// The directory of Applications and their files in a bundle, below `files/`.
 pub const PLACE: &str = "applications";
 
 /// The largest file of a vendor, in bytes: it goes into a Kubernetes object.

@@ -255,7 +255,7 @@ pub struct AppChart {
     pub name: String,
     /// As in its Chart.yaml.
     pub version: String,
-    /// Folder or archive, relative to this file.
+    /// Directory or archive, relative to this file.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub path: String,
     /// Instead of `path`: where it is published, as in a manifest.

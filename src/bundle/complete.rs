@@ -18,7 +18,7 @@ use super::write::{ContentSupply, InPlace, MAX_THREADS, MeasuredContent, WriteEr
 use crate::digest::Digest;
 use crate::event::{Event, Events};
 
-/// Where an entry lies in a `.tar`.
+/// Where an entry is in a `.tar`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TarPlace {
     pub path: String,
@@ -72,7 +72,7 @@ pub fn complete(
     };
     let found: Vec<Option<InPlace>> = members.iter().map(of_file).collect();
     let is_right = |place: &Option<InPlace>, start: &u64| place.as_ref().is_some_and(|one| one.offset == start + BLOCK);
-    // A content that the bundle has twice lies in the file once.
+    // A content that the bundle has twice is in the file once.
     let right: HashSet<Digest> = (members.iter().zip(&found).zip(&starts))
         .filter_map(|((member, place), start)| is_right(place, start).then_some(member.sha256))
         .collect();
@@ -196,7 +196,7 @@ mod tests {
     fn a_bundle_that_is_completed_has_the_same_bytes() {
         let mut sample = sample();
         sample.file("big", vec![7; 3_500_321]);
-        // The same content once more, which lies in the file once.
+        // The same content once more, which is in the file once.
         sample.file("copy", vec![7; 3_500_321]);
         sample.file("other", vec![8; 1_200_000]);
         sample.inventory.sort();

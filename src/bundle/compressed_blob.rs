@@ -1,6 +1,6 @@
 //! Content that was compressed while it arrived, in the very frames that it will have in a bundle.
 //!
-//! Where nothing but the bundle may take room on the disk, what is compressed in it cannot lie there uncompressed first. So
+//! Where nothing but the bundle may take room on the disk, what is compressed in it cannot be there uncompressed first. So
 //! a file of frames is kept in its place: those of the entry's run but for the header, which is not known yet. Only the
 //! first chunk, which the header will be part of, is compressed a second time when the bundle is written.
 
@@ -99,7 +99,7 @@ impl CompressedBlob {
         self.passed
     }
 
-    /// The next frame as it lies there; `None` at the end. One that is cut or altered is an error.
+    /// The next frame as it is there; `None` at the end. One that is cut or altered is an error.
     pub fn frame(&mut self) -> io::Result<Option<Vec<u8>>> {
         let mut frame = vec![0; frame::head_length(self.format) as usize];
         let mut filled = 0;

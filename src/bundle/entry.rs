@@ -40,7 +40,7 @@ enum EntryStage {
     Done,
 }
 
-/// Where an entry's frames lie in the file.
+/// Where an entry's frames are in the file.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct EntryLocation {
     pub(super) start: u64,

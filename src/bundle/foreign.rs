@@ -28,9 +28,9 @@ pub enum ForeignFile {
     WebPage,
     /// Compressed in a way that bundles are not; the program that undoes it.
     Compressed(&'static str),
-    /// A bundle whose bytes another program compressed anew.
+    /// A bundle whose bytes another program compressed again.
     Recompressed(ArchiveFormat),
-    /// The files of a bundle, packed anew.
+    /// The files of a bundle, packed again.
     Repacked,
     KubeKey,
     /// Of `docker save` and its like.

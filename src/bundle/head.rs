@@ -13,7 +13,7 @@ use super::medium::{Medium, Window};
 /// No inventory is larger than this many bytes.
 pub const MAX_INVENTORY: u64 = 64 << 20;
 
-/// The bytes of an inventory that lies in a file of its own.
+/// The bytes of an inventory that is in a file of its own.
 ///
 /// # Errors
 /// It cannot be read, or is larger than any inventory.

@@ -153,13 +153,13 @@ pub struct Blob {
 }
 
 impl Blob {
-    /// Where the blob lies in the bundle (OCI image layout, "Blobs").
+    /// Where the blob is in the bundle (OCI image layout, "Blobs").
     pub fn path(&self) -> String {
         blob_path(&self.digest)
     }
 }
 
-/// Where a blob with this digest lies in a bundle.
+/// Where a blob with this digest is in a bundle.
 pub fn blob_path(digest: &Digest) -> String {
     format!("blobs/sha256/{}", digest.hex())
 }

@@ -101,9 +101,9 @@ impl Inventory {
                 faults.push(InventoryFault::Twice { path: entry.path.clone() });
             }
         }
-        let components = self.components.iter().map(|one| (&one.entry, "files/", "a component lies under files/"));
-        let charts = self.charts.iter().map(|one| (&one.entry, "charts/", "a chart lies under charts/"));
-        let packages = self.packages.iter().map(|one| (&one.entry, "packages/", "packages lie under packages/"));
+        let components = self.components.iter().map(|one| (&one.entry, "files/", "a component must be under files/"));
+        let charts = self.charts.iter().map(|one| (&one.entry, "charts/", "a chart must be under charts/"));
+        let packages = self.packages.iter().map(|one| (&one.entry, "packages/", "packages must be under packages/"));
         for (entry, folder, reason) in components.chain(charts).chain(packages) {
             if !entry.path.starts_with(folder) {
                 faults.push(InventoryFault::Path { path: entry.path.chars().take(200).collect(), reason });

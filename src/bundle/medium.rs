@@ -84,7 +84,7 @@ impl Medium for FileMedium {
     }
 }
 
-/// How many bytes are read at once: large enough for a disk, small enough to be hashed out of a processor's cache.
+/// How many bytes are read at once: large enough for a disk, small enough to be hashed out of a CPU's cache.
 pub(super) const PIECE: u64 = 256 << 10;
 
 /// A run of a medium, read forwards through one buffer.

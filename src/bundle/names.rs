@@ -92,7 +92,7 @@ fn reference(name: &str) -> Result<(), String> {
 /// Media types stand in headers of HTTP (RFC 9110, "Field Values").
 fn media_type(name: &str) -> Result<(), String> {
     let fits = !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_graphic() || byte == b' ');
-    rule(fits, "it must consist of visible ASCII letters")
+    rule(fits, "it must consist of printable ASCII characters")
 }
 
 #[cfg(test)]

@@ -95,7 +95,7 @@ pub enum OpenError {
     Foreign { path: PathBuf, foreign: ForeignFile },
     #[error(transparent)]
     Parts(#[from] Incomplete),
-    #[error("the parts of {} hold another bundle than their headers say; export and split it again", path.display())]
+    #[error("the parts of {} do not contain the bundle that their headers describe; export and split it again", path.display())]
     OtherBundle { path: PathBuf },
 }
 
@@ -106,7 +106,7 @@ pub type SignatureCheck<'a> = dyn Fn(&[u8], Option<&[u8]>) -> Result<(), Box<dyn
 /// Why an entry of a verified bundle cannot be opened.
 #[derive(Debug, thiserror::Error)]
 pub enum EntryError {
-    #[error("the bundle {} holds no {entry}", bundle.display())]
+    #[error("the bundle {} does not contain {entry}", bundle.display())]
     Absent { bundle: PathBuf, entry: String },
     #[error("{entry} is not in the delta bundle {} itself, and no other bundle or store that was named has it", bundle.display())]
     NotHeld { bundle: PathBuf, entry: String },
@@ -149,7 +149,7 @@ impl Bundle<Unverified> {
         })
     }
 
-    /// Opens the bundle that lies in these parts; its file's name alone is its path in messages. Where a part that holds
+    /// Opens the bundle that is in these parts; its file's name alone is its path in messages. Where a part that holds
     /// the first entries is damaged, a good copy of it is read, or the part is named.
     pub fn open_parts(found: PartSet, check: &SignatureCheck<'_>) -> Result<Self, OpenError> {
         /// The first entries end before this offset.
@@ -176,7 +176,7 @@ impl Bundle<Unverified> {
         Ok(bundle)
     }
 
-    /// Opens a bundle that lies on another kind of medium; `path` names it in messages.
+    /// Opens a bundle that is on another kind of medium; `path` names it in messages.
     pub fn open_medium(path: &Path, medium: Arc<dyn Medium>, format: ArchiveFormat) -> Result<Self, OpenError> {
         Self::open_medium_checked(path, medium, format, &|_, _| Ok(()))
     }

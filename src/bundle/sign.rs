@@ -1,4 +1,4 @@
-//! Puts a signature into a bundle that is written already: its first entries are made anew, all others are copied as
+//! Puts a signature into a bundle that is written already: its first entries are recreated, all others are copied as
 //! they are.
 
 use std::fs::{self, File, Permissions};

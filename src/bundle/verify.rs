@@ -22,7 +22,7 @@ use crate::event::{Event, Events};
 pub enum VerifyDepth {
     /// BLAKE3, at the speed of the medium.
     Blake3,
-    /// SHA-256 too: several times slower where the processor has no instructions for it.
+    /// SHA-256 too: several times slower where the CPU has no instructions for it.
     Sha256,
 }
 
@@ -266,7 +266,7 @@ impl OpenedBundle {
     ) -> Vec<(usize, EntryFault)> {
         let mut order: Vec<usize> = (0..places.len()).collect();
         if depth == VerifyDepth::Sha256 {
-            // The processor is slower than the medium here: the longest first keeps all cores busy to the end.
+            // The CPU is slower than the medium here: the longest first keeps all cores busy to the end.
             order.sort_by_key(|index| std::cmp::Reverse(self.members[*index].size));
         }
         let next = AtomicUsize::new(0);

@@ -71,7 +71,7 @@ pub trait ContentSupply {
     }
 }
 
-/// A content that lies in the file which becomes a bundle.
+/// A content that is in the file which becomes a bundle.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct InPlace {
     /// Of its first byte.

@@ -5,7 +5,7 @@ use crate::digest::Digest;
 /// The SHA-256 of `file_name` in a published checksum file.
 ///
 /// Understands bare hex digits, the lines of coreutils' `sha256sum` (text and binary mode), lists of many files, and
-/// such lists inside an OpenPGP clear-signed message. A file with one digest alone is about the one file it lies
+/// such lists inside an OpenPGP clear-signed message. A file with one digest alone is about the one file it is
 /// beside, whatever name it gives it: builds often name a path of their own there.
 pub fn find_checksum(text: &str, file_name: &str) -> Option<Digest> {
     let entries: Vec<(Digest, &str)> = text.split(['\n', '\0']).filter_map(entry).collect();

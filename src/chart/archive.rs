@@ -1,4 +1,4 @@
-//! Chart archives, as `helm package` makes them: a gzipped tar with one folder, in which `Chart.yaml` lies.
+//! Chart archives, as `helm package` makes them: a gzipped tar with one directory, in which `Chart.yaml` lies.
 //!
 //! An archive is hostile: how much it unpacks to, how many entries it has and how long its files are is bounded here,
 //! and nothing of it is written to the disk.
@@ -15,7 +15,7 @@ use crate::cluster::names::chart_version;
 pub const LARGEST: u64 = 64 << 20;
 /// What an archive may unpack to, in bytes; Helm's own default is 100 MiB (`MaxDecompressedChartSize`).
 pub(super) const MOST_UNPACKED: u64 = 128 << 20;
-/// Files and folders of one archive at most.
+/// Files and directories of one archive at most.
 const MOST_ENTRIES: usize = 20_000;
 /// `Chart.yaml` and `values.yaml` are at most this long, in bytes; Helm reads no file above 5 MiB.
 pub(super) const LONGEST_FILE: u64 = 5 << 20;
@@ -29,7 +29,7 @@ pub enum ChartError {
     TooLarge,
     #[error("it has more than {MOST_ENTRIES} entries")]
     TooMany,
-    #[error("its entry {path:?} leads out of the chart")]
+    #[error("its entry {path:?} points outside the chart")]
     Path { path: String },
     #[error("its {file} is longer than {} MiB", LONGEST_FILE >> 20)]
     LongFile { file: String },
@@ -39,7 +39,7 @@ pub enum ChartError {
     Faulty { file: &'static str, reason: String },
     #[error("it is {name} {version}")]
     Another { name: String, version: String },
-    #[error("it depends on {}, which its folder charts/ does not hold", .names.join(", "))]
+    #[error("it depends on {}, which is missing from its charts/ directory", .names.join(", "))]
     Dependencies { names: Vec<String> },
 }
 
@@ -67,7 +67,7 @@ pub struct ChartContents {
     pub metadata: ChartMetadata,
     /// `values.yaml`; empty where there is none.
     pub values: String,
-    /// `values.yaml` of the charts that it holds, by the path of their folder: `charts/redis`.
+    /// `values.yaml` of the charts that it holds, by the path of their directory: `charts/redis`.
     pub values_below: BTreeMap<String, String>,
 }
 
@@ -122,7 +122,7 @@ pub(super) fn first_line(text: &str) -> String {
     text.trim().lines().next().unwrap_or_default().chars().take(200).collect()
 }
 
-/// Whether what lies in `charts/` under this name is that chart: its folder, or its archive.
+/// Whether what is in `charts/` under this name is that chart: its directory, or its archive.
 fn is_of(held: &str, name: &str) -> bool {
     held == name || held.strip_prefix(name).is_some_and(|rest| rest.starts_with('-') && rest.ends_with(".tgz"))
 }
@@ -131,7 +131,7 @@ fn is_of(held: &str, name: &str) -> bool {
 #[derive(Default)]
 struct ArchiveFiles {
     own: BTreeMap<String, String>,
-    /// What lies in `charts/`.
+    /// What is in `charts/`.
     held: Vec<String>,
 }
 
@@ -150,7 +150,7 @@ impl ArchiveFiles {
             if path.starts_with('/') || path.contains('\\') || inside.split('/').any(|part| part == "..") {
                 return Err(ChartError::Path { path: path.chars().take(200).collect() });
             }
-            // The first part is the chart's own folder.
+            // The first part is the chart's own directory.
             let Some((_, file)) = inside.split_once('/').filter(|(_, file)| !file.is_empty()) else { continue };
             if let Some(held) = file.strip_prefix("charts/").and_then(|rest| rest.split('/').next())
                 && !held.is_empty()
@@ -266,15 +266,15 @@ mod tests {
             ("web/charts/db/Chart.yaml", CHART.as_bytes()),
         ];
         ChartContents::read(tgz(&held).as_slice()).unwrap();
-        assert_eq!(refused(&held[..1]), "it depends on redis, db, which its folder charts/ does not hold");
+        assert_eq!(refused(&held[..1]), "it depends on redis, db, which is missing from its charts/ directory");
     }
 
     #[test]
     fn hostile_archives_are_refused() {
         let chart = ("web/Chart.yaml", CHART.as_bytes());
         assert_eq!(refused(&[("web/x", b"")]), "it has no Chart.yaml");
-        assert_eq!(refused(&[chart, ("web/../../x", b"")]), "its entry \"web/../../x\" leads out of the chart");
-        assert_eq!(refused(&[chart, ("/etc/x", b"")]), "its entry \"/etc/x\" leads out of the chart");
+        assert_eq!(refused(&[chart, ("web/../../x", b"")]), "its entry \"web/../../x\" points outside the chart");
+        assert_eq!(refused(&[chart, ("/etc/x", b"")]), "its entry \"/etc/x\" points outside the chart");
         let long = vec![b'#'; (LONGEST_FILE + 1) as usize];
         assert_eq!(refused(&[("web/Chart.yaml", &long)]), "its Chart.yaml is longer than 5 MiB");
         assert!(refused(&[("web/Chart.yaml", b"- x")]).starts_with("its Chart.yaml cannot be read: "));

@@ -1,5 +1,5 @@
 //! A program of a bundle, run so that it can do nothing but compute: no network, no file but the system's own programs and
-//! libraries to read and a scratch folder to write, as nobody where `kk` is root.
+//! libraries to read and a scratch directory to write, as nobody where `kk` is root.
 //!
 //! The kernel keeps these limits for each thread, and a program has those of the thread that starts it. So a thread of its own
 //! gives up its rights, starts the program and ends; the rest of `kk` keeps what it had. No unsafe code is needed for that, and
@@ -56,7 +56,7 @@ pub enum ConfineError {
     Files(#[from] RulesetError),
     #[error("the kernel cannot restrict a program's access to the network")]
     Calls(#[source] Box<dyn std::error::Error + Send + Sync>),
-    #[error("this program cannot become nobody")]
+    #[error("cannot switch to the user nobody")]
     Nobody(#[source] io::Error),
     #[error("it cannot be started")]
     Start(#[source] io::Error),
@@ -70,7 +70,7 @@ enum Guard {
     Filter,
 }
 
-/// Starts a program that may read `folder` and write `scratch`, which lies in it.
+/// Starts a program that may read `folder` and write `scratch`, which is in it.
 pub async fn start(command: Command, folder: &Path, scratch: &Path) -> Result<Child, ConfineError> {
     start_with(Guard::Landlock, command, folder, scratch).await
 }
@@ -88,7 +88,7 @@ async fn start_with(guard: Guard, command: Command, folder: &Path, scratch: &Pat
     child.await.unwrap_or_else(|_| Err(ConfineError::Start(io::Error::other("its thread ended early"))))
 }
 
-/// Makes a file or folder that of whom a confined program runs as.
+/// Makes a file or directory that of whom a confined program runs as.
 pub fn hand_over(path: &Path) -> io::Result<()> {
     if geteuid().is_root() { chown(path, Some(NOBODY), Some(NOBODY)) } else { Ok(()) }
 }

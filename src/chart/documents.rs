@@ -56,7 +56,7 @@ pub fn is_blank(text: &str) -> bool {
     text.lines().all(|line| line.trim().is_empty() || line.trim_start().starts_with('#'))
 }
 
-/// Whether a folder is for kustomize (`pkg/konfig`, `RecognizedKustomizationFileNames`): its other files are not what is installed.
+/// Whether a directory is for kustomize (`pkg/konfig`, `RecognizedKustomizationFileNames`): its other files are not what is installed.
 pub fn is_for_kustomize(folder: &Path) -> bool {
     ["kustomization.yaml", "kustomization.yml", "Kustomization"].iter().any(|name| folder.join(name).is_file())
 }

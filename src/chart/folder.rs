@@ -1,4 +1,4 @@
-//! A chart's folder as an archive: the same bytes for the same files, on every machine.
+//! A chart's directory as an archive: the same bytes for the same files, on every machine.
 
 use std::fs;
 use std::io::{self, Read};
@@ -12,15 +12,15 @@ use crate::disk;
 
 /// 1980-01-01T00:00:00Z: what bundles have as the time of their entries.
 const TIME: u64 = 315_532_800;
-/// Folders in folders at most.
+/// Directories in directories at most.
 const DEEPEST: usize = 32;
 
-/// Why a folder cannot become an archive.
+/// Why a directory cannot become an archive.
 #[derive(Debug, thiserror::Error)]
 pub enum FolderError {
     #[error("{} cannot be read", .path.display())]
     Read { path: PathBuf, source: io::Error },
-    #[error("{} is neither a file nor a folder; a chart holds nothing else", .path.display())]
+    #[error("{} is neither a file nor a directory; a chart holds nothing else", .path.display())]
     Kind { path: PathBuf },
     #[error("{} is nested too deeply", .path.display())]
     Deep { path: PathBuf },
@@ -30,7 +30,7 @@ pub enum FolderError {
     Chart(#[from] ChartError),
 }
 
-/// Packs a chart's folder as `helm package` does, but with fixed times, owners and order, and without compression:
+/// Packs a chart's directory as `helm package` does, but with fixed times, owners and order, and without compression:
 /// compressors differ between versions and machines, and a lock names the digest of these bytes.
 pub fn pack(folder: &Path) -> Result<Vec<u8>, FolderError> {
     let text = read(&folder.join("Chart.yaml"), LARGEST)?;
@@ -74,7 +74,7 @@ pub fn archive(name: &str, files: impl IntoIterator<Item = (String, impl AsRef<[
     builder.into_inner()?.finish()
 }
 
-/// The files below a folder that are not ignored, by their paths from the chart's folder.
+/// The files below a directory that are not ignored, by their paths from the chart's directory.
 fn collect(
     folder: &Path,
     prefix: &str,

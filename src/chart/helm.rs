@@ -1,6 +1,6 @@
 //! Charts as Helm renders them, by the very `helm` that a bundle carries.
 //!
-//! Helm runs in a folder of its own, with nothing of the user's: neither settings nor plug-ins nor variables. It is
+//! Helm runs in a directory of its own, with nothing of the user's: neither settings nor plug-ins nor variables. It is
 //! [`confined`]: it has no network, and no other files.
 
 use std::fs;
@@ -30,7 +30,7 @@ const COMPLAINT_LINES: usize = 5;
 /// The largest `helm` that is unpacked, in bytes.
 const LARGEST_PROGRAM: u64 = 512 << 20;
 
-/// The folder in its own that `helm` may write to.
+/// The directory in its own that `helm` may write to.
 const HOME: &str = "home";
 
 /// Why a chart was not rendered.
@@ -38,9 +38,9 @@ const HOME: &str = "home";
 pub enum HelmError {
     #[error("helm cannot be unpacked")]
     Unpack(#[source] io::Error),
-    #[error("the archive holds no helm")]
+    #[error("the archive does not contain helm")]
     NoProgram,
-    #[error("{} lets no programs be run; set TMPDIR to another folder", .folder.display())]
+    #[error("{} does not allow running binaries; set TMPDIR to another directory", .folder.display())]
     NoPrograms { folder: PathBuf },
     #[error("helm cannot be run")]
     Run(#[source] io::Error),
@@ -54,7 +54,7 @@ pub enum HelmError {
     Refused { complaint: String },
 }
 
-/// A `helm` in a folder of its own, which goes when this is dropped.
+/// A `helm` in a directory of its own, which goes when this is dropped.
 #[derive(Debug)]
 pub struct Helm {
     folder: TempDir,
@@ -76,7 +76,7 @@ pub struct RenderOptions<'a> {
 }
 
 impl Helm {
-    /// Unpacks `helm` from its release archive, in which it lies in a folder named by its platform.
+    /// Unpacks `helm` from its release archive, in which it is in a directory named by its platform.
     pub fn unpack(archive: impl Read) -> Result<Self, HelmError> {
         let folder = folder(&[std::env::temp_dir(), "/tmp".into(), "/var/tmp".into()], disk::may_run_programs)?;
         let program = folder.path().join("helm");
@@ -112,7 +112,7 @@ impl Helm {
         let folder = self.folder.path();
         let home = folder.join(HOME);
         let mut command = Command::new("/bin/sh");
-        // What a template may take of memory and of the processor's time: 8 GiB of addresses, of which a Go program
+        // What a template may take of memory and of the CPU's time: 8 GiB of addresses, of which a Go program
         // touches a small part, and a minute.
         command.args(["-c", "ulimit -v 8388608; ulimit -t 60; exec \"$0\" \"$@\""]).arg(&self.program);
         command.arg("template").arg(release.name).arg(chart).arg("--include-crds");
@@ -137,7 +137,7 @@ impl Helm {
     }
 }
 
-/// Writes the program of a release archive, in which it lies in a folder named by its platform.
+/// Writes the program of a release archive, in which it is in a directory named by its platform.
 pub fn extract(archive: impl Read, program: &mut impl Write) -> Result<(), HelmError> {
     let mut archive = tar::Archive::new(MultiGzDecoder::new(archive).take(2 * LARGEST_PROGRAM));
     for entry in archive.entries().map_err(HelmError::Unpack)? {
@@ -150,7 +150,7 @@ pub fn extract(archive: impl Read, program: &mut impl Write) -> Result<(), HelmE
     Err(HelmError::NoProgram)
 }
 
-/// A new folder in the first of these places where programs may be run: `/tmp` is often mounted without that.
+/// A new directory in the first of these places where programs may be run: `/tmp` is often mounted without that.
 fn folder(places: &[PathBuf], may_run_programs: fn(&Path) -> bool) -> Result<TempDir, HelmError> {
     let make = |place: &PathBuf| tempfile::Builder::new().prefix("kk-helm-").tempdir_in(place);
     let mut failed = None;
@@ -247,7 +247,7 @@ mod tests {
         let made = folder(&[there.clone(), here.path().to_owned()], may).unwrap();
         assert!(made.path().starts_with(here.path()), "{made:?}");
         let error = folder(std::slice::from_ref(&there), may).unwrap_err().to_string();
-        assert_eq!(error, "/mnt/noexec lets no programs be run; set TMPDIR to another folder");
+        assert_eq!(error, "/mnt/noexec does not allow running binaries; set TMPDIR to another directory");
         assert!(matches!(folder(&[here.path().join("none")], disk::may_run_programs), Err(HelmError::Unpack(_))));
     }
 

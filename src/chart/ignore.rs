@@ -1,7 +1,7 @@
-//! `.helmignore`: which files of a chart's folder do not go into its archive.
+//! `.helmignore`: which files of a chart's directory do not go into its archive.
 //!
 //! As Helm reads it (its package `ignore`): a pattern a line, `#` begins a comment; a pattern with a slash is of the
-//! whole path, one without of the last part; one that ends with a slash is of folders; `!` takes back.
+//! whole path, one without of the last part; one that ends with a slash is of directories; `!` takes back.
 //!
 //! Up to Helm 4.2, `!` leaves out everything that does not fit its pattern, which takes even `Chart.yaml` out of nearly every chart.
 //! Helm's main branch has `!` as Git has it, and so has this module.
@@ -36,7 +36,7 @@ impl IgnoreRules {
         Self(text.trim_start_matches('\u{feff}').lines().filter_map(rule).collect())
     }
 
-    /// Whether a path, relative to the chart's folder, is left out.
+    /// Whether a path, relative to the chart's directory, is left out.
     pub fn ignores(&self, path: &str, folder: bool) -> bool {
         let last = path.rsplit('/').next().unwrap_or(path);
         let fits = |rule: &&IgnoreRule| {

@@ -1,4 +1,4 @@
-//! Helm charts: archives that are read with care, folders that become archives, repositories of them, and the images
+//! Helm charts: archives that are read with care, directories that become archives, repositories of them, and the images
 //! that they ask for.
 
 pub mod archive;

@@ -35,7 +35,7 @@ pub enum RepositoryError {
     NoChart { name: String },
     #[error("it has no version {version} of {name}{}", nearby(.known))]
     NoVersion { name: String, version: String, known: Vec<String> },
-    #[error("its index.yaml names {url:?} for {name} {version}, which is no address of a file")]
+    #[error("its index.yaml has the invalid URL {url:?} for {name} {version}")]
     Address { name: String, version: String, url: String },
 }
 

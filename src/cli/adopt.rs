@@ -8,7 +8,7 @@ use crate::run::Command;
 
 /// Adopt a cluster that kubeadm or KubeKey made
 ///
-/// Copies the keys of the cluster's CAs to the site's folder, and turns etcd into a service of kk, one member at a
+/// Copies the keys of the cluster's CAs to the site's directory, and turns etcd into a service of kk, one member at a
 /// time. Pods keep running. The bundle must have the release that the cluster runs. kk create config --from-cluster
 /// writes the cluster file. Afterwards kk apply, kk add nodes, kk upgrade, kk certs and kk etcd work on the cluster.
 /// Safe to run again.

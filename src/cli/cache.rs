@@ -96,7 +96,7 @@ fn prune(args: CachePruneArgs) -> Result<(), JobError> {
     Ok(())
 }
 
-/// Print the folder of the cache
+/// Print the directory of the cache
 #[derive(clap::Args, Debug)]
 pub struct CachePathArgs {}
 

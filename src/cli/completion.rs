@@ -9,7 +9,7 @@ use crate::ui;
 
 /// Print the script that completes commands and flags in a shell
 ///
-/// For bash, add `source <(kk completion bash)` to ~/.bashrc. For zsh, write the script to a file _kk in a folder of
+/// For bash, add `source <(kk completion bash)` to ~/.bashrc. For zsh, write the script to a file _kk in a directory of
 /// $fpath. For fish, write it to ~/.config/fish/completions/kk.fish.
 #[derive(clap::Args, Debug)]
 pub struct Args {

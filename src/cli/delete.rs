@@ -39,7 +39,7 @@ pub struct DeleteClusterArgs {
     /// Also remove the registry with its images, and the snapshots of etcd
     #[arg(short = 'A', long)]
     pub all: bool,
-    /// Delete the cluster even though its site folder, with the cluster's keys, is lost
+    /// Delete the cluster even though its site directory, with the cluster's keys, is lost
     #[arg(long)]
     pub site_lost: bool,
     #[command(flatten)]
@@ -77,7 +77,7 @@ pub struct DeleteNodeArgs {
     /// Also delete pods that no controller would start again
     #[arg(long)]
     pub force: bool,
-    /// The host is lost for good and cannot be reached: do nothing on it
+    /// The host is lost permanently and cannot be reached: do nothing on it
     #[arg(long)]
     pub gone: bool,
     #[command(flatten)]

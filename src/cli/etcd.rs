@@ -36,7 +36,7 @@ pub fn run(command: EtcdCommand) -> Result<(), JobError> {
 pub struct EtcdBackupArgs {
     #[command(flatten)]
     pub look: LookFlags,
-    /// Folder for the snapshot instead of .kk/<cluster>/etcd-backups/
+    /// Directory for the snapshot instead of .kk/<cluster>/etcd-backups/
     #[arg(long, value_name = "DIR")]
     pub to: Option<PathBuf>,
 }

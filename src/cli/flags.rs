@@ -28,7 +28,7 @@ pub enum OutputFormat {
 /// Where the bundle lies.
 #[derive(clap::Args, Clone, Debug)]
 pub struct ArtifactFlag {
-    /// Bundle from kk artifact export; for a split bundle, any of its parts or their folders
+    /// Bundle from kk artifact export; for a split bundle, any of its parts or their directories
     #[arg(short = 'a', long, value_name = "PATH", required = true)]
     pub artifact: Vec<PathBuf>,
 }

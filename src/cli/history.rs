@@ -13,7 +13,7 @@ use crate::ui;
 /// List the runs on a cluster: time, command, bundle and result
 ///
 /// Each line of a journal names the digest of the line before, and receipts and reports name the last one. --verify checks all of
-/// them, and ends with exit code 10 if somebody changed a journal.
+/// them, and exits with 10 if a journal was modified.
 #[derive(clap::Args, Debug)]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
 pub struct Args {

@@ -65,11 +65,11 @@ pub struct HostRegistryProxyArgs {
     /// Address and port to listen on
     #[arg(long, value_name = "ADDRESS")]
     listen: SocketAddr,
-    /// containerd's folder with a hosts.toml for each registry
-    #[arg(long, value_name = "FOLDER")]
+    /// containerd's directory with a hosts.toml for each registry
+    #[arg(long, value_name = "DIR")]
     hosts: PathBuf,
-    /// Folder for the proxy's CA, and for the file with Docker's environment
-    #[arg(long, value_name = "FOLDER")]
+    /// Directory for the proxy's CA, and for the file with Docker's environment
+    #[arg(long, value_name = "DIR")]
     state: PathBuf,
     /// Host that a registry may lead to, such as its blob store; can be repeated
     #[arg(long, value_name = "HOST")]
@@ -83,11 +83,11 @@ fn registry_proxy(args: HostRegistryProxyArgs) -> Result<(), JobError> {
     context.runtime.block_on(registry_proxy::run(&options, context.events.clone()))
 }
 
-/// Serve the files of a folder, by their digests, to other hosts; the token comes on standard input
+/// Serve the files of a directory, by their digests, to other hosts; the token comes on standard input
 #[derive(clap::Args, Debug)]
 pub struct HostServeArgs {
-    /// Folder with the files
-    #[arg(long, value_name = "FOLDER")]
+    /// Directory with the files
+    #[arg(long, value_name = "DIR")]
     folder: PathBuf,
     /// Address to listen on; the system chooses the port
     #[arg(long, value_name = "ADDRESS")]

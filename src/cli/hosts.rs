@@ -19,7 +19,7 @@ pub struct HostFlags {
     /// OpenSSH configuration for settings that the cluster file omits, instead of ~/.ssh/config; "none" for none
     #[arg(long, value_name = "FILE")]
     pub ssh_config: Option<PathBuf>,
-    /// How many hosts to work on at once
+    /// Number of hosts to work on in parallel
     #[arg(long, value_name = "N", default_value_t = 10)]
     pub concurrency: usize,
 }

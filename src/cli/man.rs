@@ -9,19 +9,19 @@ use crate::disk::{self, FileAccess};
 use crate::jobs::{JobError, Kind};
 use crate::{say, ui};
 
-/// Write the manual pages of all commands into a folder
+/// Write the manual pages of all commands into a directory
 ///
 /// `kk man /usr/local/share/man/man1` makes `man kk-create-cluster` work for all users of the machine.
 #[derive(clap::Args, Debug)]
 pub struct Args {
-    /// Folder for the pages; created if it does not exist
+    /// Directory for the pages; created if it does not exist
     #[arg(value_name = "DIR")]
     folder: PathBuf,
 }
 
 pub fn run(args: Args) -> Result<(), JobError> {
     disk::make_folders(&args.folder, FileAccess::Readable)
-        .map_err(|source| refused(&args.folder, "cannot make the folder", source))?;
+        .map_err(|source| refused(&args.folder, "cannot make the directory", source))?;
     let mut root = Cli::command().disable_help_subcommand(true);
     root.build();
     let count = write(&root, &args.folder)?;
@@ -43,7 +43,9 @@ fn write(command: &Command, folder: &Path) -> Result<usize, JobError> {
 fn refused(path: &Path, what: &str, source: std::io::Error) -> JobError {
     let error = JobError::new(Kind::Internal, format!("{what} {}", path.display()));
     match source.kind() {
-        std::io::ErrorKind::PermissionDenied => error.because(source).hint("name a folder of your own, or use sudo"),
+        std::io::ErrorKind::PermissionDenied => {
+            error.because(source).hint("choose a directory that you can write to, or use sudo")
+        }
         _ => error.because(source),
     }
 }

@@ -31,7 +31,7 @@ pub fn run(command: ManifestCommand) -> Result<(), JobError> {
 /// added. Exit code 3 if something could not be read.
 #[derive(clap::Args, Debug)]
 pub struct ManifestFindImagesArgs {
-    /// Chart (folder or .tgz), YAML file, or folder with them; - for standard input
+    /// Chart (directory or .tgz), YAML file, or directory with them; - for standard input
     #[arg(value_name = "PATH", required_unless_present_any = ["manifest", "filename"])]
     pub paths: Vec<PathBuf>,
     /// Manifest file
@@ -82,7 +82,7 @@ pub struct ManifestLockArgs {
     /// Write nothing; fail and show the difference if upstream no longer matches the lock
     #[arg(long, conflicts_with = "update_lock")]
     pub check: bool,
-    /// How many downloads to run at once
+    /// Number of parallel downloads
     #[arg(long, value_name = "N", default_value_t = 8)]
     pub concurrency: usize,
     /// Download from a mirror: HOST=URL for one host, '*=URL' for all; may be repeated

@@ -1,4 +1,4 @@
-//! One file for each first word of a command (`kk certs …`), a folder where that would be too long: flags in, one job called. Only here
+//! One file for each first word of a command (`kk certs …`), a directory where that would be too long: flags in, one job called. Only here
 //! does clap exist.
 
 mod add;
@@ -71,10 +71,10 @@ use crate::yaml;
 pub struct Cli {
     #[command(subcommand)]
     command: Command,
-    /// Write what is done on each host and asked of each server to a file, with times and without secrets
+    /// Log every action on a host and every request to a file, with times and without secrets
     #[arg(long, global = true)]
     debug: bool,
-    /// Write such a file with less or as much: `info` has phases and steps, `debug` also each command and request
+    /// Write a log file at this level: `info` logs phases and steps, `debug` adds every command and request
     #[arg(long, global = true, value_name = "LEVEL", conflicts_with = "debug")]
     log_level: Option<LogLevel>,
 }
@@ -262,7 +262,7 @@ pub fn main() -> ExitCode {
     if let Some(level) = cli.level()
         && let Err(error) = debug_log::begin(Path::new("."), level)
     {
-        let message = "--debug and --log-level need a file in this folder, and it cannot be written";
+        let message = "--debug and --log-level need a file in this directory, and it cannot be written";
         return failed(&JobError::new(Kind::Usage, message).because(error));
     }
     translated.notes.into_iter().for_each(ui::note);

@@ -6,7 +6,7 @@ use crate::jobs::{JobError, move_cluster};
 use crate::run::Command;
 use crate::ui;
 
-/// Follow new addresses of the hosts
+/// Reconfigure a cluster after the IP addresses of its hosts have changed
 ///
 /// For a cluster that was moved to another network, such as servers that were installed in one place and shipped to
 /// another. Give the hosts their new addresses, write the same addresses into the cluster file, then run this command.

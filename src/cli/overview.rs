@@ -63,7 +63,7 @@ const ENGLISH: OverviewHeadings<'_> = OverviewHeadings {
     prepare: "Prepare a delivery",
     install: "Install a cluster",
     operate: "Operate a cluster",
-    program: "The program itself",
+    program: "Help and shell",
     options: "Options",
     colon: ":",
     colon_in_line: ": ",

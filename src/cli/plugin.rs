@@ -11,9 +11,9 @@ use super::{Cli, OutputFlag, OutputFormat};
 use crate::jobs::{JobError, Kind, plugin};
 use crate::ui;
 
-/// Show the commands added by programs named kk-*
+/// Show the commands added by executables named kk-*
 ///
-/// `kk NAME` runs the program kk-NAME from the PATH, with all arguments that follow.
+/// `kk NAME` runs the executable kk-NAME from the PATH, with all arguments that follow.
 #[derive(Subcommand, Debug)]
 pub enum PluginCommand {
     List(PluginListArgs),
@@ -25,10 +25,10 @@ pub fn run(command: PluginCommand) -> Result<(), JobError> {
     }
 }
 
-/// List the programs named kk-* in the folders of the PATH
+/// List the executables named kk-* in PATH
 #[derive(clap::Args, Debug)]
 pub struct PluginListArgs {
-    /// Show names without folders
+    /// Show names without directories
     #[arg(long)]
     name_only: bool,
     #[command(flatten)]
@@ -41,7 +41,7 @@ fn list(args: PluginListArgs) -> Result<(), JobError> {
         return ui::print_json(&plugins);
     }
     if plugins.is_empty() {
-        ui::note("No folder of the PATH has a program named kk-*.".into());
+        ui::note("No executable named kk-* was found in PATH.".into());
         return Ok(());
     }
     for plugin in plugins {

@@ -156,17 +156,17 @@ fn gc(args: RegistryGcArgs) -> Result<(), JobError> {
     Ok(())
 }
 
-/// Copy the private registry to a folder on its host
+/// Copy the private registry to a directory on its host
 ///
-/// The copy contains all images and, for Harbor, its projects, accounts and keys. Use a folder on another disk, such as a
-/// mounted share. Run the command again with the same folder to update the copy: only new images are copied. Nodes can
+/// The copy contains all images and, for Harbor, its projects, accounts and keys. Use a directory on another disk, such as a
+/// mounted share. Run the command again with the same directory to update the copy: only new images are copied. Nodes can
 /// pull and others can push meanwhile.
 #[derive(clap::Args, Debug)]
 pub struct RegistryBackupArgs {
     /// Cluster file
     #[arg(short = 'f', long = "filename", value_name = "FILE")]
     pub filename: PathBuf,
-    /// Folder on the registry host, empty or with a copy of the same registry
+    /// Directory on the registry host, empty or with a copy of the same registry
     #[arg(long, value_name = "DIR")]
     pub to: String,
     /// Registry host, if there are several; default: the first
@@ -211,7 +211,7 @@ pub struct RegistryRestoreArgs {
     /// Cluster file
     #[arg(short = 'f', long = "filename", value_name = "FILE")]
     pub filename: PathBuf,
-    /// Folder with the copy on the registry host
+    /// Directory with the copy on the registry host
     #[arg(long, value_name = "DIR")]
     pub from: String,
     /// Registry host, if there are several; default: the first

@@ -16,7 +16,7 @@ use crate::ui;
 /// Write a report for acceptance on site: one HTML page to print and sign
 ///
 /// Lists the delivered bundle, hosts, the checks of kk status, certificates, runs, and differences from the cluster file.
-/// Changes nothing on hosts. Ends with exit code 12 if a check fails, and still writes the page. --output json prints the
+/// Changes nothing on hosts. Exits with 12 if a check fails, and still writes the page. --output json prints the
 /// content as JSON, and writes a page only if -o names one.
 #[derive(clap::Args, Debug)]
 pub struct Args {

@@ -12,7 +12,7 @@ use crate::ui;
 
 /// Show a cluster as a page in the browser: what needs you, applications, alerts, hosts
 ///
-/// Serves the page on 127.0.0.1 until Ctrl-C, and looks at the cluster again while somebody reads it. With -o it writes the
+/// Serves the page on 127.0.0.1 until Ctrl-C, and refreshes it while it is open. With -o it writes the
 /// page to a file instead. Changes nothing on hosts. --output json prints the content as JSON.
 #[derive(clap::Args, Debug)]
 pub struct Args {

@@ -8,7 +8,7 @@ use crate::ui;
 
 /// Show the state of a cluster: hosts, nodes, etcd, registry, certificates, disks, drift
 ///
-/// Asks each host over SSH, and changes nothing. Prints first what is not healthy, then a line for each concern.
+/// Asks each host over SSH, and changes nothing. Prints first what is not healthy, then a line for each component.
 /// Exit code 12 if something is not healthy.
 #[derive(clap::Args, Debug)]
 pub struct Args {

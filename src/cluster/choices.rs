@@ -112,12 +112,12 @@ choices! {
         #[default]
         None = "",
         Haproxy = "haproxy",
-        /// A virtual address that moves between the control planes, by VRRP.
+        /// A virtual IP that moves between the control planes, by VRRP.
         Keepalived = "keepalived",
         /// The same, by a lease of the API and ARP.
         KubeVip = "kube-vip",
     }
-    /// How kube-vip announces the virtual address.
+    /// How kube-vip announces the virtual IP.
     KubevipMode {
         #[default]
         Arp = "ARP",

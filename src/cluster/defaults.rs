@@ -107,7 +107,7 @@ pub fn filled(mut file: ClusterFile) -> ClusterFile {
         &mut registry.registry_data_dir,
         &mut registry.containerd_data_dir,
     ] {
-        // One spelling for all who compare folders.
+        // One spelling for all who compare directories.
         if let Some(plain) = folders::plain(folder) {
             *folder = plain;
         }

@@ -20,15 +20,15 @@ pub struct Etcd {
     pub peer_port: u16,
     /// `flag=value`, without the dashes.
     pub extra_args: Vec<String>,
-    /// Folder on the members for snapshots.
+    /// Directory on the members for snapshots.
     pub backup_dir: String,
     /// Minutes between two snapshots of the timer. 1440: every night at 2:00. 0: never.
     pub backup_period: u32,
     /// How many snapshots the timer keeps on a member.
     pub keep_backup_number: u32,
-    /// Folder for the script of the timer.
+    /// Directory for the script of the timer.
     pub backup_script: String,
-    /// Data folder of etcd.
+    /// Data directory of etcd.
     pub data_dir: String,
     /// Milliseconds.
     pub heartbeat_interval: u32,

@@ -1,19 +1,19 @@
-//! Which folders of a host belong to somebody already. What `kk` empties or changes must lie elsewhere.
+//! Which directories of a host belong to somebody already. What `kk` empties or changes must lie elsewhere.
 
 use std::fmt;
 
-/// To whom a folder belongs.
+/// To whom a directory belongs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FolderOwner {
-    /// The folder and all below it are the operating system's.
+    /// The directory and all below it are the operating system's.
     System,
-    /// The folder and all below it are another program's.
+    /// The directory and all below it are another program's.
     Program(&'static str),
-    /// The folder holds folders of several owners; one below it may be used.
+    /// The directory holds directories of several owners; one below it may be used.
     Shared,
-    /// A home folder; one below it may be used.
+    /// A home directory; one below it may be used.
     Home,
-    /// The folder is emptied by the operating system itself.
+    /// The directory is emptied by the operating system itself.
     Temporary,
 }
 
@@ -22,14 +22,14 @@ impl fmt::Display for FolderOwner {
         match self {
             Self::System => out.write_str("it belongs to the operating system"),
             Self::Program(name) => write!(out, "it belongs to {name}"),
-            Self::Shared => out.write_str("it contains other folders of the system"),
-            Self::Home => out.write_str("it is a home folder"),
+            Self::Shared => out.write_str("it contains other directories of the system"),
+            Self::Home => out.write_str("it is a home directory"),
             Self::Temporary => out.write_str("the operating system empties it"),
         }
     }
 }
 
-/// Of two entries that hold a folder, the longer counts.
+/// Of two entries that hold a directory, the longer counts.
 const KNOWN: &[(&str, FolderOwner)] = &[
     ("/", FolderOwner::Shared),
     ("/bin", FolderOwner::System),
@@ -105,7 +105,7 @@ const KNOWN: &[(&str, FolderOwner)] = &[
     ("/var/tmp", FolderOwner::Temporary),
 ];
 
-/// To whom a folder belongs, or something that lies in it. `None`: it is free for use. The path is in its [`plain`]
+/// To whom a directory belongs, or something that is in it. `None`: it is free for use. The path is in its [`plain`]
 /// spelling.
 pub fn owner(folder: &str) -> Option<FolderOwner> {
     if let Some((_, owner)) = KNOWN.iter().find(|(known, _)| *known == folder) {
@@ -122,7 +122,7 @@ pub fn owner(folder: &str) -> Option<FolderOwner> {
     }
 }
 
-/// Whether a path is the folder or lies below it.
+/// Whether a path is the directory or is below it.
 pub fn lies_in(path: &str, folder: &str) -> bool {
     path.strip_prefix(folder.trim_end_matches('/')).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }

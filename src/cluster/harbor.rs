@@ -118,7 +118,7 @@ pub struct HarborS3 {
     #[serde(skip_serializing_if = "Option::is_none", serialize_with = "expose::hidden")]
     #[schemars(with = "Option<String>", extend("writeOnly" = true))]
     pub secret_key: Option<SecretString>,
-    /// Folder in the bucket.
+    /// Directory in the bucket.
     pub folder: String,
     /// PEM file of the CA that signed the service's certificate.
     pub ca_file: String,

@@ -134,7 +134,7 @@ pub struct ControlPlaneEndpoint {
     /// Whether the site's DNS resolves `domain`.
     #[serde(rename = "externalDNS")]
     pub external_dns: bool,
-    /// Address of a load balancer or a virtual address. Default: the first control plane.
+    /// Address of a load balancer or a virtual IP. Default: the first control plane.
     pub address: String,
     /// Port of the endpoint.
     pub port: u16,

@@ -216,8 +216,8 @@ pub const DIFFERENCES: &[Difference] = &[
     row(
         &["spec.storage.openebs.basePath"],
         "for `--with-local-storage`",
-        Does("another folder is refused"),
-        "OpenEBS is an addon, and the folder one of its values",
+        Does("another directory is refused"),
+        "OpenEBS is an addon, and the directory one of its values",
     ),
     row(
         &["spec.registry.type"],
@@ -229,7 +229,7 @@ pub const DIFFERENCES: &[Difference] = &[
         &["spec.registry.privateRegistry"],
         "may have a path behind the host",
         Does("may have a path only for a registry that kk does not install"),
-        "images in the registry of kk have the name of their own registry as the first folder",
+        "images in the registry of kk have the name of their own registry as the first directory",
     ),
     row(
         &["spec.registry.namespaceOverride", "spec.registry.namespaceRewrite"],

@@ -77,7 +77,7 @@ pub struct ClusterFile {
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Metadata {
-    /// Name of the cluster or the manifest. The folder with the site's keys and journal has this name.
+    /// Name of the cluster or the manifest. The directory with the site's keys and journal has this name.
     pub name: String,
     /// Kept, but not used.
     #[serde(default, skip_serializing_if = "String::is_empty")]

@@ -19,7 +19,7 @@ pub struct Monitoring {
     pub retention: String,
     /// Size of the volume of each Prometheus or VictoriaMetrics.
     pub size: String,
-    /// Default: `local`, folders on nodes. kk installs this class too.
+    /// Default: `local`, directories on nodes. kk installs this class too.
     pub storage_class: String,
     /// Port of the web pages, on every node.
     pub port: u16,
@@ -107,7 +107,7 @@ pub struct Logging {
     pub retention: String,
     /// Size of the volume with the logs.
     pub size: String,
-    /// Default: `local`, folders on nodes. kk installs this class too.
+    /// Default: `local`, directories on nodes. kk installs this class too.
     pub storage_class: String,
 }
 

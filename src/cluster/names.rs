@@ -70,7 +70,7 @@ fn is_label_name(text: &str) -> bool {
         && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte))
 }
 
-/// Whether a text can name a cluster or a manifest; folders are named like it.
+/// Whether a text can name a cluster or a manifest; directories are named like it.
 pub fn is_object_name(text: &str) -> bool {
     is_label_name(text)
 }

@@ -6,7 +6,7 @@ const LIMIT: u32 = 10_000;
 /// A name with brackets that are not a range.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RangeError {
-    #[error("the brackets of \"{0}\" do not hold a range such as [1:10]")]
+    #[error("the brackets of \"{0}\" do not contain a range such as [1:10]")]
     Malformed(String),
     #[error("the range of \"{0}\" ends before it begins")]
     Backwards(String),

@@ -16,7 +16,7 @@ pub struct Registry {
     /// `registry` (the distribution registry) or `harbor`. Default: `registry`.
     #[serde(rename = "type")]
     pub kind: RegistryKind,
-    /// Host name of the registry, with the port if it is not 443, and the folder of all images if there is one:
+    /// Host name of the registry, with the port if it is not 443, and the directory of all images if there is one:
     /// `registry.example:5000/platform`.
     pub private_registry: String,
     /// Use HTTP without TLS for the private registry. Files for KubeKey 2 have `auths.*.plainHTTP` instead.
@@ -35,13 +35,13 @@ pub struct Registry {
     /// Address of Docker's bridge.
     #[serde(rename = "bridgeIP")]
     pub bridge_ip: String,
-    /// Data folder of containerd, for images and containers. Default: `/var/lib/containerd`.
+    /// Data directory of containerd, for images and containers. Default: `/var/lib/containerd`.
     pub containerd_data_dir: String,
-    /// Data folder of Docker, for images and containers.
+    /// Data directory of Docker, for images and containers.
     pub docker_data_dir: String,
     /// The name of `dockerDataDir` and `containerdDataDir` in KubeKey 3.0.
     pub data_root: String,
-    /// Data folder of the registry.
+    /// Data directory of the registry.
     pub registry_data_dir: String,
     /// Registry host → credentials. kk pushes images with them. Nodes have another account: see `pull`.
     pub auths: BTreeMap<String, RegistryAuth>,
@@ -163,7 +163,7 @@ pub struct RegistryAuth {
     /// Use HTTP without TLS.
     #[serde(rename = "plainHTTP")]
     pub plain_http: bool,
-    /// Folder with the files of `caFile`, `certFile` and `keyFile` as Docker names them: `ca.crt`, `client.cert`, `client.key`.
+    /// Directory with the files of `caFile`, `certFile` and `keyFile` as Docker names them: `ca.crt`, `client.cert`, `client.key`.
     pub certs_path: String,
     /// PEM file of the CA that signed the registry's certificate.
     pub ca_file: String,

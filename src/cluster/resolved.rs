@@ -94,7 +94,7 @@ impl Cluster {
         self.control_planes().into_iter().chain(self.workers()).filter(|node| seen.insert(node.name.as_str())).collect()
     }
 
-    /// Whether a chart lies in the private registry, where a team has pushed it.
+    /// Whether a chart is in the private registry, where a team has pushed it.
     pub fn has_in_registry(&self, chart: &AddonChart) -> bool {
         let place = chart.repo.strip_prefix("oci://").map(|place| place.split('/').next().unwrap_or_default());
         chart.path.is_empty() && place.is_some() && place == self.registry_name().as_deref()
@@ -106,7 +106,7 @@ impl Cluster {
         (!name.is_empty()).then(|| name.split('/').next().unwrap_or(name).to_owned())
     }
 
-    /// The folder of the private registry in which all images lie, such as `team/platform`; empty where they lie at its top.
+    /// The directory of the private registry in which all images lie, such as `team/platform`; empty where they are at its top.
     pub fn registry_folder(&self) -> &str {
         self.spec.registry.private_registry.split_once('/').map_or("", |(_, folder)| folder.trim_matches('/'))
     }

@@ -11,9 +11,9 @@ const HIGHEST: usize = 65_536;
 pub enum PairError {
     #[error("a pair has no =")]
     NoValue,
-    #[error("{key} has no number between [ and ] that is the place in a list")]
+    #[error("{key} needs a list index between [ and ]")]
     Index { key: String },
-    #[error("{key} is a value, and cannot hold others too")]
+    #[error("{key} has a value, and cannot also have nested keys")]
     Clash { key: String },
 }
 

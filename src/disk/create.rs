@@ -9,7 +9,7 @@ use rustix::fs::Mode;
 
 use super::leftover::{check_leftover, open_own};
 
-/// Who may read a file or look into a folder that is made. Nobody but its owner may ever write to it.
+/// Who may read a file or look into a directory that is made. Nobody but its owner may ever write to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FileAccess {
     /// Its owner alone: secrets, and what tells of a site.
@@ -31,7 +31,7 @@ impl FileAccess {
 }
 
 /// Makes the umask one that leaves their files to their owners, and lets nobody else write to them. What is made here has its mode
-/// set all the same; this is for what others make for `kk`: libraries their temporary folders, helm its files.
+/// set all the same; this is for what others make for `kk`: libraries their temporary directories, helm its files.
 ///
 /// To be called before other threads run.
 pub fn settle_umask() {
@@ -91,7 +91,7 @@ pub fn resume(path: &Path, access: FileAccess) -> io::Result<File> {
             let file = open_own(path)?;
             let mode = file.metadata()?.permissions().mode() & 0o7777;
             if mode & !access.mode() != 0 {
-                // Best effort: it may have been made by an older kk, or lie on a file system that keeps no modes.
+                // Best effort: it may have been made by an older kk, or are on a file system that keeps no modes.
                 let _ = file.set_permissions(Permissions::from_mode(mode & access.mode()));
             }
             Ok(file)
@@ -123,7 +123,7 @@ fn write_beside(path: &Path, bytes: &[u8], access: FileAccess, sync: fn(&File) -
     })
 }
 
-/// Waits until a file, or the names in a folder, are on the disk.
+/// Waits until a file, or the names in a directory, are on the disk.
 pub fn sync(path: &Path) -> io::Result<()> {
     File::open(path)?.sync_all()
 }

@@ -31,7 +31,7 @@ pub enum DocumentKind {
     Material,
     /// Of the site, in the place of a built-in one.
     Template,
-    /// A small file of `kk`'s own in the folder of a site, or in a cache.
+    /// A small file of `kk`'s own in the directory of a site, or in a cache.
     Note,
     /// What was found in a layer of an image.
     Scan,

@@ -1,4 +1,4 @@
-//! Making folders.
+//! Making directories.
 
 use std::fs::{self, DirBuilder, Permissions};
 use std::io;
@@ -17,7 +17,7 @@ fn mode(access: FileAccess) -> u32 {
     }
 }
 
-/// Makes a folder, parents included. What is there stays as it is; it may be a link to a folder.
+/// Makes a directory, parents included. What is there stays as it is; it may be a link to a directory.
 pub fn make_folders(path: &Path, access: FileAccess) -> io::Result<()> {
     if path.as_os_str().is_empty() || path.is_dir() {
         return Ok(());
@@ -38,8 +38,8 @@ pub fn make_folders(path: &Path, access: FileAccess) -> io::Result<()> {
     }
 }
 
-/// Makes a folder in which `kk` alone writes, parents included. One that is there, or the link to it, must belong to who runs `kk`
-/// or owns the folder around it.
+/// Makes a directory in which `kk` alone writes, parents included. One that is there, or the link to it, must belong to who runs `kk`
+/// or owns the directory around it.
 pub fn own_folder(path: &Path, access: FileAccess) -> io::Result<()> {
     make_folders(path, access)?;
     let found = path.symlink_metadata()?;
@@ -52,9 +52,9 @@ pub fn own_folder(path: &Path, access: FileAccess) -> io::Result<()> {
     fs::set_permissions(path, Permissions::from_mode(has & most))
 }
 
-/// Whether programs may be run that lie in a folder: a mount can forbid it.
+/// Whether programs may be run that are in a directory: a mount can forbid it.
 pub fn may_run_programs(folder: &Path) -> bool {
-    // Of a folder that cannot be asked for, the reason is told by who uses it.
+    // Of a directory that cannot be asked for, the reason is told by who uses it.
     rustix::fs::statvfs(folder).map_or(true, |found| !found.f_flag.contains(StatVfsMountFlags::NOEXEC))
 }
 

@@ -7,9 +7,9 @@ use std::path::{Path, PathBuf};
 
 use rustix::fs::OFlags;
 
-/// Why a file that lies in the place of one of ours is not written to. Always inside an [`io::Error`].
+/// Why a file that is in the place of one of ours is not written to. Always inside an [`io::Error`].
 #[derive(Debug, thiserror::Error)]
-#[error("{} {trouble}; kk does not write to it: remove it, or name another place", path.display())]
+#[error("{} {trouble}; kk does not write to it: remove it, or choose another path", path.display())]
 pub struct RefusedLeftover {
     pub path: PathBuf,
     pub trouble: LeftoverTrouble,
@@ -20,7 +20,7 @@ pub struct RefusedLeftover {
 pub enum LeftoverTrouble {
     #[error("is {0} and not a plain file")]
     Kind(&'static str),
-    #[error("is {0} and not a folder")]
+    #[error("is {0} and not a directory")]
     NoFolder(&'static str),
     #[error("belongs to the user with the number {0}")]
     Owner(u32),
@@ -39,7 +39,7 @@ fn refused(path: &Path, trouble: LeftoverTrouble) -> io::Error {
 pub(super) fn kind(kind: FileType) -> &'static str {
     match kind {
         kind if kind.is_symlink() => "a symbolic link",
-        kind if kind.is_dir() => "a folder",
+        kind if kind.is_dir() => "a directory",
         kind if kind.is_fifo() => "a FIFO",
         kind if kind.is_socket() => "a socket",
         kind if kind.is_block_device() || kind.is_char_device() => "a device",
@@ -69,12 +69,12 @@ pub(super) fn check_leftover(path: &Path, found: &Metadata) -> io::Result<()> {
     check_marks(path, FileIdentity { owner: found.uid(), mode: found.mode(), links: found.nlink() })
 }
 
-/// Refuses a folder, or a link to one, that somebody else may have put there.
+/// Refuses a directory, or a link to one, that somebody else may have put there.
 pub(super) fn check_folder(path: &Path, found: &Metadata) -> io::Result<()> {
     if !(found.is_dir() || found.is_symlink() && path.is_dir()) {
         return Err(refused(path, LeftoverTrouble::NoFolder(kind(found.file_type()))));
     }
-    // A folder has a name in each of those within it; its mode is set by who asks.
+    // A directory has a name in each of those within it; its mode is set by who asks.
     check_marks(path, FileIdentity { owner: found.uid(), mode: 0, links: 1 })
 }
 
@@ -96,10 +96,10 @@ struct FileIdentity {
     links: u64,
 }
 
-/// What speaks against a plain file in this folder being one that user `me` left.
+/// What speaks against a plain file in this directory being one that user `me` left.
 ///
-/// Whoever owns the folder may put any file there at any time, so that a file of theirs is no more of a trap than the folder: so
-/// root works in a user's folder. In a folder where everybody may replace every file (a stick with FAT, a share), the mode of a
+/// Whoever owns the directory may put any file there at any time, so that a file of theirs is no more of a trap than the directory: so
+/// root works in a user's directory. In a directory where everybody may replace every file (a stick with FAT, a share), the mode of a
 /// file tells nothing.
 fn trouble(found: &FileIdentity, folder: &FileIdentity, me: u32) -> Option<LeftoverTrouble> {
     const WRITABLE: u32 = 0o002;
@@ -129,7 +129,7 @@ mod tests {
         // A hard link of root's file in /tmp.
         assert_eq!(trouble(&file(0, 0o644, 2), &tmp, 1000), Some(LeftoverTrouble::Links(2)));
         assert_eq!(trouble(&file(1000, 0o666, 1), &tmp, 1000), Some(LeftoverTrouble::Writable));
-        // With sudo in a user's folder; on a stick, where all files look alike.
+        // With sudo in a user's directory; on a stick, where all files look alike.
         assert_eq!(trouble(&file(1000, 0o644, 1), &home, 0), None);
         assert_eq!(trouble(&file(0, 0o777, 1), &stick, 1000), None);
     }

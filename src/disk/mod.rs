@@ -1,4 +1,4 @@
-//! Files on the machine where `kk` runs. Others may write to the folder that they lie in (`/tmp`, a USB stick, a share): what
+//! Files on the machine where `kk` runs. Others may write to the directory that they are in (`/tmp`, a USB stick, a share): what
 //! somebody else put in the place of a file is never written to, and a FIFO never makes `kk` wait.
 //!
 //! Every file that `kk` writes on this machine is opened here; `tests/docs/writers.rs` fails where a source does it elsewhere:

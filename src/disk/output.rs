@@ -17,9 +17,9 @@ pub enum OutputError {
     Links(PathBuf),
     #[error("{} is {}, but kk writes only plain files", .0.display(), .1)]
     Kind(PathBuf, &'static str),
-    #[error("{} cannot be written: there is no folder {}", .0.display(), .1.display())]
+    #[error("{} cannot be written: there is no directory {}", .0.display(), .1.display())]
     NoFolder(PathBuf, PathBuf),
-    #[error("{} cannot be written: in the folder {} nothing can be: {}", .0.display(), .1.display(), .2)]
+    #[error("{} cannot be written: in the directory {} nothing can be: {}", .0.display(), .1.display(), .2)]
     Unwritable(PathBuf, PathBuf, #[source] io::Error),
     #[error("{} cannot be read: {}", .0.display(), .1)]
     Unseen(PathBuf, #[source] io::Error),
@@ -30,7 +30,7 @@ pub enum OutputError {
 pub struct OutputFile {
     /// What was named, or where a link leads that was named.
     pub path: PathBuf,
-    /// A file lies there, which would be replaced.
+    /// A file is there, which would be replaced.
     pub is_there: bool,
 }
 
@@ -90,8 +90,8 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let said = |path: &Path| find_output(path).unwrap_err().to_string();
         assert_eq!(said(Path::new("/dev/null")), "/dev/null is a device, but kk writes only plain files");
-        assert!(said(folder.path()).ends_with("is a folder, but kk writes only plain files"));
-        assert!(said(&folder.path().join("none/file")).contains("none/file cannot be written: there is no folder "));
+        assert!(said(folder.path()).ends_with("is a directory, but kk writes only plain files"));
+        assert!(said(&folder.path().join("none/file")).contains("none/file cannot be written: there is no directory "));
         // Nobody writes there, root neither.
         assert!(said(Path::new("/proc/self/out.tar")).starts_with("/proc/self/out.tar cannot be written: "));
     }

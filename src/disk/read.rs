@@ -31,7 +31,7 @@ pub enum FileReadError {
     Large { size: u64, what: DocumentKind },
     #[error("it goes on after {}, and {} ends there", quantity::bytes(.what.limit()), .what.name())]
     Endless { what: DocumentKind },
-    #[error("it did not end within {} seconds", PATIENCE.as_secs())]
+    #[error("it did not finish within {} seconds", PATIENCE.as_secs())]
     Slow,
 }
 
@@ -246,7 +246,7 @@ mod tests {
         let error = |path: &Path| read(path, DocumentKind::Password).unwrap_err().to_string();
         assert_eq!(error(&path), "it is a FIFO and not a plain file");
         assert_eq!(error(Path::new("/dev/zero")), "it is a device and not a plain file");
-        assert_eq!(error(folder.path()), "it is a folder and not a plain file");
+        assert_eq!(error(folder.path()), "it is a directory and not a plain file");
         assert_eq!(open(&path).unwrap_err().to_string(), "it is a FIFO and not a plain file");
     }
 

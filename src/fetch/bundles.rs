@@ -1,4 +1,4 @@
-//! Bundles in the cache. An export that has to download most of its content writes it where it will lie in the bundle, once. The
+//! Bundles in the cache. An export that has to download most of its content writes it where it will be in the bundle, once. The
 //! output is then another name of that file (a hard link), and later exports read the same bytes from the cache.
 //!
 //! ```text
@@ -24,7 +24,7 @@ use super::{Cache, FetchError};
 use crate::digest::Digest;
 use crate::disk::{self, DocumentKind, FileAccess};
 
-/// The folder of the cache in which they lie.
+/// The directory of the cache in which they are.
 const FOLDER: &str = "bundles";
 
 /// The note that names the one which is not whole yet.
@@ -33,7 +33,7 @@ const UNFINISHED: &str = "unfinished";
 /// Room is given back in pieces of this size.
 const HOLE: u64 = 1 << 20;
 
-/// Where a content lies in a bundle of the cache.
+/// Where a content is in a bundle of the cache.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BundlePlace {
     /// The name of the bundle's file.

@@ -7,7 +7,7 @@
 //! parts/<key>              what has arrived of a download
 //! records/<key>            what is known about the address: validators, and the digest of the last whole download
 //! exports/<hex>.json       inventories of the bundles that were made; see super::exports
-//! bundles/                 bundles that exports wrote here, and what lies in them alone; see super::bundles
+//! bundles/                 bundles that exports wrote here, and what is in them alone; see super::bundles
 //! lock                     held by the process that writes here
 //! ```
 //!
@@ -94,8 +94,8 @@ impl Cached {
 }
 
 impl Cache {
-    /// The folder that is meant where nobody says otherwise: `export` in `$KK_CACHE`, else in `kk` of the user's cache
-    /// folder. `None` where neither is known.
+    /// The directory that is meant where nobody says otherwise: `export` in `$KK_CACHE`, else in `kk` of the user's cache
+    /// directory. `None` where neither is known.
     pub fn default_root() -> Option<PathBuf> {
         let set = |name| env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from);
         let own = set("KK_CACHE");
@@ -123,7 +123,7 @@ impl Cache {
                 Err(TryLockError::WouldBlock) => {}
             }
             if !told {
-                let message = format!("Another export uses the cache {}; waiting for it to end.", root.display());
+                let message = format!("Another export uses the cache {}; waiting for it to finish.", root.display());
                 events.emit(Event::Note { message });
                 told = true;
             }
@@ -146,7 +146,7 @@ impl Cache {
         self.measured.lock().unwrap_or_else(PoisonError::into_inner).contains(digest)
     }
 
-    /// The folder that it lies in.
+    /// The directory that it is in.
     pub fn root(&self) -> &Path {
         &self.root
     }
@@ -166,7 +166,7 @@ impl Cache {
         };
         match self.note(digest).filter(|noted| noted.length == length && noted.place.is_none()) {
             Some(note) => Ok(Some(self.cached(note))),
-            // Cut by a full disk, or by hand: fetched anew.
+            // Cut by a full disk, or by hand: fetched again.
             None => self.drop_entry(digest).map(|()| None),
         }
     }
@@ -264,7 +264,7 @@ impl Cache {
         PartialFile::open(own, checked_later, self.form)
     }
 
-    /// Keeps what `write` writes. The same name (any text) stands for the same content: what an interrupted run left is written anew.
+    /// Keeps what `write` writes. The same name (any text) stands for the same content: what an interrupted run left is written again.
     pub fn keep<E>(
         &self,
         name: &str,
@@ -313,7 +313,7 @@ impl Cache {
     fn adopt(&self, whole: &Path, note: WholeFileNote) -> Result<Cached, FetchError> {
         let path = self.blob(&note.measured.sha256);
         write_whole(&note_path(&path), note.text().as_bytes())?;
-        // What lies in a bundle is in its place, and `whole` is the note of how much of it had arrived.
+        // What is in a bundle is in its place, and `whole` is the note of how much of it had arrived.
         let placed = if note.place.is_some() { fs::remove_file(whole) } else { fs::rename(whole, &path) };
         placed.map_err(FetchError::disk(&path, "cannot be put in place"))?;
         self.measured.lock().unwrap_or_else(PoisonError::into_inner).insert(note.measured.sha256);

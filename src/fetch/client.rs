@@ -115,7 +115,7 @@ impl DownloadClient {
     pub(super) fn shown(&self, target: &Url) -> String {
         let address = printable::address(target.as_str());
         match self.proxies.of(target) {
-            Some(proxy) => format!("{address} (by way of the proxy {proxy})"),
+            Some(proxy) => format!("{address} (through the proxy {proxy})"),
             None => address,
         }
     }

@@ -49,7 +49,7 @@ struct Download<'a> {
     events: &'a Events,
     /// The last answer called itself an HTML page.
     html: bool,
-    /// How often it may still be begun anew.
+    /// How often it may still be begun again.
     beginnings: u32,
 }
 
@@ -178,7 +178,7 @@ impl Download<'_> {
     async fn ask(&mut self, part: &mut PartialFile) -> Result<ServerAnswer, FailedTry> {
         let known = self.expected.sha256.is_some();
         let resumable = known || self.record.if_range().is_some();
-        // Without a digest, what lies there whole may be of an earlier version of the file.
+        // Without a digest, what is there whole may be of an earlier version of the file.
         let useless = self.expected.size.is_some_and(|size| part.len() > size || (part.len() == size && !known));
         if !part.is_empty() && (useless || !resumable) {
             part.restart()?;

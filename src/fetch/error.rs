@@ -31,7 +31,7 @@ pub enum FetchError {
     Digest { url: String, expected: Digest, actual: Digest, html: bool },
     #[error("{url} is an HTML page, not the file: it may be an error page or a login page")]
     Html { url: String },
-    #[error("{url} is a checksum file that says nothing about {file}")]
+    #[error("{url} is a checksum file without an entry for {file}")]
     NoChecksum { url: String, file: String },
     #[error("{url} is not text")]
     NotText { url: String },

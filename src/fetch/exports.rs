@@ -14,10 +14,10 @@ use crate::bundle::Inventory;
 use crate::digest::Digest;
 use crate::disk::{self, DocumentKind, FileAccess};
 
-/// Folder of the records in the cache's folder.
+/// Directory of the records in the cache's directory.
 pub(super) const FOLDER: &str = "exports";
 
-/// Keeps what a bundle holds, in the cache's folder `root`, and gives the digest by which it is found.
+/// Keeps what a bundle holds, in the cache's directory `root`, and gives the digest by which it is found.
 pub fn record(root: &Path, inventory: &Inventory) -> Result<Digest, FetchError> {
     let bytes = inventory.whole().to_json().map_err(FetchError::Inventory)?;
     let digest = Digest::of(&bytes);

@@ -12,7 +12,7 @@ use super::validators::{WholeFileNote, note_path};
 use super::{Cache, FetchError, exports};
 use crate::digest::{Digest, Measured};
 
-/// What lies in the folder of a cache. Reading it needs no lock; it may change meanwhile.
+/// What is in the directory of a cache. Reading it needs no lock; it may change meanwhile.
 #[derive(Clone, Debug, Default)]
 pub struct CacheListing {
     /// Whole files, those used last first.
@@ -31,7 +31,7 @@ pub struct CacheEntry {
     pub size: u64,
     /// When an export last used it.
     pub used: SystemTime,
-    /// It lies in a bundle that has the name of an output too, so forgetting it frees nothing.
+    /// It is in a bundle that has the name of an output too, so forgetting it frees nothing.
     pub in_output: bool,
 }
 
@@ -55,7 +55,7 @@ pub struct CacheLimits {
 }
 
 impl CacheListing {
-    /// Looks into the folder of a cache. One that is not there holds nothing.
+    /// Looks into the directory of a cache. One that is not there holds nothing.
     pub fn read(root: &Path) -> Result<Self, FetchError> {
         let mut stock = Self::default();
         for (path, metadata) in entries(&root.join("blobs/sha256"))? {
@@ -91,7 +91,7 @@ impl CacheListing {
         sizes.fold(0, u64::saturating_add)
     }
 
-    /// Bytes of the files that lie in outputs too: they are free once the user has deleted those.
+    /// Bytes of the files that are in outputs too: they are free once the user has deleted those.
     pub fn in_outputs(&self) -> u64 {
         self.files.iter().filter(|file| file.in_output).map(|file| file.size).fold(0, u64::saturating_add)
     }
@@ -143,7 +143,7 @@ impl Cache {
     }
 }
 
-/// The files of a folder; none where there is no folder.
+/// The files of a directory; none where there is no directory.
 pub(super) fn entries(folder: &Path) -> Result<Vec<(PathBuf, fs::Metadata)>, FetchError> {
     let listing = match fs::read_dir(folder) {
         Ok(listing) => listing,

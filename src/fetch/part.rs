@@ -27,14 +27,14 @@ const NOTE_EVERY: u64 = 1 << 20;
 /// Held while a bundle is written to. The kernel lets one thread at a time write to a file, and the others would spin.
 static WRITING: Mutex<()> = Mutex::new(());
 
-/// How much has arrived of a part that lies in a bundle of the cache.
+/// How much has arrived of a part that is in a bundle of the cache.
 pub(super) struct PartNote {
     pub place: BundlePlace,
     pub arrived: u64,
 }
 
 impl PartNote {
-    /// The first number has a fixed width, so that it can be written anew in its place.
+    /// The first number has a fixed width, so that it can be written again in its place.
     fn text(&self) -> String {
         format!("{:020} {} {}\n", self.arrived, self.place.offset, self.place.bundle)
     }
@@ -54,7 +54,7 @@ impl PartNote {
     }
 }
 
-/// A part that lies in a bundle.
+/// A part that is in a bundle.
 struct PartInBundle {
     place: BundlePlace,
     /// The file of its note, and what that says.

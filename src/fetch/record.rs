@@ -38,7 +38,7 @@ impl DownloadRecord {
         Self { url: url.to_owned(), etag: text(ETAG), last_modified: text(LAST_MODIFIED), sha256: None }
     }
 
-    /// What makes a range request safe: the server sends the whole anew if its bytes are others by now. A weak
+    /// What makes a range request safe: the server sends the whole again if its bytes are others by now. A weak
     /// entity tag does not (RFC 9110, section 13.1.5).
     pub fn if_range(&self) -> Option<&str> {
         self.etag.as_deref().filter(|etag| !etag.starts_with("W/")).or(self.last_modified.as_deref())

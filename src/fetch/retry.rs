@@ -44,7 +44,7 @@ pub(super) struct FailedTry {
     pub again: bool,
     /// As long the server asked us to wait.
     pub wait: Option<Duration>,
-    /// Enough bytes arrived for patience to start anew.
+    /// Enough bytes arrived for patience to start again.
     pub progressed: bool,
 }
 

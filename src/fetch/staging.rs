@@ -2,7 +2,7 @@
 //!
 //! ```text
 //! <output>.part        the bundle as far as it is written
-//! <output>.part.d/     a cache of its own; what is compressed in the bundle lies there in its frames already
+//! <output>.part.d/     a cache of its own; what is compressed in the bundle is there in its frames already
 //! <output>.part.d/packing.json   the inventory that is being written (and packing.sig, its signature): from here on, what is in the one is not in the other
 //! ```
 //!
@@ -29,7 +29,7 @@ const HOLE: u64 = 1 << 20;
 /// How the file is called in which a bundle grows.
 const PART: &str = ".part";
 
-/// The folder of the staging of an output.
+/// The directory of the staging of an output.
 pub fn folder(output: &Path) -> PathBuf {
     beside(output, ".part.d")
 }
@@ -128,7 +128,7 @@ pub fn put_back(cache: &Cache, output: &Path, format: ArchiveFormat, events: &Ev
         }) {
             // What cannot be read back is fetched again.
             Err(error) if error.kind() == io::ErrorKind::InvalidData => {}
-            other => other.map_err(FetchError::disk(part, "cannot be taken apart"))?,
+            other => other.map_err(FetchError::disk(part, "cannot be parsed"))?,
         }
         remove_file(part)?;
     }

@@ -10,7 +10,7 @@ use crate::bundle::ArchiveFormat;
 use crate::digest::{Blake3, Digest, Measured};
 use crate::disk::{self, DocumentKind};
 
-/// How a content lies in its file.
+/// How a content is in its file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum StoredFormat {
     /// As it is.
@@ -21,7 +21,7 @@ pub enum StoredFormat {
 }
 
 /// What is known of a whole file: a line with BLAKE3 digest and size; for frames the format and the file's length, and of what
-/// lies in a bundle its first byte and the bundle's name.
+/// is in a bundle its first byte and the bundle's name.
 pub(super) struct WholeFileNote {
     pub measured: Measured,
     pub form: StoredFormat,

@@ -25,7 +25,7 @@ pub async fn wait(machine: &dyn Machine, places: &RecordPaths, limit: Duration) 
     }
     Err(MachineError::Output {
         host: machine.name().to_string(),
-        message: format!("commands of an earlier run there did not end within {seconds} s"),
+        message: format!("commands of an earlier run there did not finish within {seconds} s"),
     })
 }
 
@@ -53,7 +53,7 @@ mod tests {
             .unwrap();
         other.stdout.as_mut().unwrap().read_exact(&mut [0; 6]).unwrap();
         let error = wait(&host, &places, Duration::from_secs(1)).await.unwrap_err();
-        assert_eq!(error.to_string(), "node1: commands of an earlier run there did not end within 1 s");
+        assert_eq!(error.to_string(), "node1: commands of an earlier run there did not finish within 1 s");
 
         drop(other.stdin.take());
         other.wait().unwrap();

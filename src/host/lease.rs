@@ -1,4 +1,4 @@
-//! The lease of a host: whose run may change it. Operators with copies of one site's folder have nothing else in common.
+//! The lease of a host: whose run may change it. Operators with copies of one site's directory have nothing else in common.
 
 use std::fmt::{self, Write as _};
 use std::time::Duration;
@@ -19,7 +19,7 @@ pub const KILLED: Duration = Duration::from_secs(60);
 /// Who holds a lease.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LeaseHolder {
-    /// The folder of a site on one machine; a copy of it has another one.
+    /// The directory of a site on one machine; a copy of it has another one.
     pub id: String,
     /// `ann@laptop`
     pub name: String,
@@ -85,7 +85,7 @@ impl fmt::Display for HeldLease {
     }
 }
 
-/// The script for this action; `run` is kk's folder below `/run`.
+/// The script for this action; `run` is kk's directory below `/run`.
 pub fn script(action: LeaseAction, holder: &LeaseHolder, run: &str) -> String {
     let (word, changes) = match action {
         LeaseAction::Look => ("look", ""),

@@ -83,7 +83,7 @@ impl LocalShell {
         };
         let Some(status) = ended.status.code() else {
             return Err(self.failure(&format!(
-                "the script was ended by the signal {}; the kernel does so when memory runs out",
+                "the script was killed by the signal {}; the kernel does that when memory runs out",
                 ended.status.signal().unwrap_or_default()
             )));
         };

@@ -65,7 +65,7 @@ pub trait Machine: Send + Sync {
         path: &'a str,
     ) -> BoxFuture<'a, Result<(), MachineError>>;
 
-    /// The folder that uploads lie in until root takes them to their place, where there is one.
+    /// The directory that uploads are in until root takes them to their place, where there is one.
     fn waypoint<'a>(&'a self) -> BoxFuture<'a, Option<&'static str>> {
         Box::pin(async { None })
     }
@@ -101,7 +101,7 @@ impl Script {
     }
 
     /// A script that calls commands which kk has installed, such as kubectl and etcdctl. sudo's own search path
-    /// leaves out their folder on some distributions.
+    /// leaves out their directory on some distributions.
     pub fn calling(text: &str, timeout: Duration) -> Self {
         Self::new(format!("PATH={}\nexport PATH\nunset {PROXIES}\n{text}", RecordPaths::default().path), timeout)
     }
@@ -217,7 +217,7 @@ impl MachineError {
             | Self::Jump { hint, .. } => hint.as_deref(),
             Self::Elsewhere { .. } => Some(
                 "run kk on that host; to reach it from here over SSH, remove its connector from the cluster file, and copy \
-                 the .kk folder too",
+                 the .kk directory too",
             ),
             _ => None,
         }

@@ -26,7 +26,7 @@ pub enum RelaySocketError {
     Machine(#[from] MachineError),
 }
 
-/// The socket, in a folder that nobody else may enter. It ends with this.
+/// The socket, in a directory that nobody else may enter. It ends with this.
 pub struct RelaySocket {
     socket: PathBuf,
     task: JoinHandle<()>,

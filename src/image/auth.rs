@@ -53,7 +53,7 @@ pub(super) enum Scheme {
 #[derive(Clone)]
 pub(super) struct Authorization {
     pub value: HeaderValue,
-    /// Whether it was obtained for this very call, so that asking anew would not help.
+    /// Whether it was obtained for this very call, so that asking again would not help.
     pub fresh: bool,
 }
 

@@ -17,7 +17,7 @@ use super::transport::Call;
 
 /// The bytes of a blob from `offset` to its end, in order. Whoever takes them checks the digest.
 ///
-/// A connection that breaks is taken up again where it broke; a registry that cannot do that sends the blob anew and
+/// A connection that breaks is taken up again where it broke; a registry that cannot do that sends the blob again and
 /// the part that is here already is passed over. The stream gives exactly `size - offset` bytes or an error.
 pub fn fetch_blob(
     client: &RegistryClient,

@@ -41,7 +41,7 @@ pub struct CosignKey(Vec<u8>);
 pub enum KeyError {
     #[error("it has no block \"PUBLIC KEY\"")]
     Pem,
-    #[error("it is no ECDSA key on the curve P-256, as cosign makes them")]
+    #[error("it is not an ECDSA P-256 key, which cosign uses")]
     Kind,
 }
 

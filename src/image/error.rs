@@ -33,7 +33,7 @@ impl fmt::Display for FailedAction {
             write!(formatter, "{} of {}", self.action, self.repository)
         }?;
         match &self.proxy {
-            Some(proxy) => write!(formatter, ", by way of the proxy {proxy}"),
+            Some(proxy) => write!(formatter, ", through the proxy {proxy}"),
             None => Ok(()),
         }
     }
@@ -150,7 +150,7 @@ pub enum RegistryError {
     },
 
     /// 401: a login is needed, or the one given is wrong.
-    #[error("registry {} {} ({subject}){said}", subject.host, if *credentials { "refuses the user name and password" } else { "needs a login" })]
+    #[error("registry {} {} ({subject}){said}", subject.host, if *credentials { "refuses the user name and password" } else { "requires credentials" })]
     Unauthorized { subject: Box<FailedAction>, credentials: bool, said: Box<RegistryReason> },
 
     /// 403: the login is right and may not do this.
@@ -162,7 +162,7 @@ pub enum RegistryError {
     NotFound { subject: Box<FailedAction>, said: Box<RegistryReason> },
 
     /// 429, and waiting did not help.
-    #[error("registry {} asks for fewer requests ({subject}){said}", subject.host)]
+    #[error("registry {} limits the request rate ({subject}){said}", subject.host)]
     TooManyRequests { subject: Box<FailedAction>, said: Box<RegistryReason> },
 
     /// 5xx, and trying again did not help.
@@ -274,9 +274,9 @@ impl RegistryError {
             Self::Unauthorized { subject, credentials: true, .. } => {
                 Some(format!("registry {} refuses the user name and password", subject.host))
             }
-            Self::Unauthorized { subject, .. } => Some(format!("registry {} needs a login", subject.host)),
+            Self::Unauthorized { subject, .. } => Some(format!("registry {} requires credentials", subject.host)),
             Self::Connect { subject, source } => {
-                let proxy = subject.proxy.as_ref().map(|proxy| format!(" by way of the proxy {proxy}"));
+                let proxy = subject.proxy.as_ref().map(|proxy| format!(" through the proxy {proxy}"));
                 let (proxy, why) = (proxy.unwrap_or_default(), printable::chain(source.as_ref()));
                 Some(format!("cannot connect to registry {}{proxy}: {why}", subject.host))
             }

@@ -102,10 +102,9 @@ impl RegistryClient {
             let next = response.headers().get(LINK).and_then(|link| next(link.to_str().ok()?));
             let body = self.transport().body(response, LARGEST_PAGE, &subject).await?;
             let body = body.ok_or_else(|| wrong("its list is too long for a page".into()))?;
-            pages
-                .push(serde_json::from_slice(&body).map_err(|error| {
-                    wrong(format!("its list is no JSON: {}", printable::value(&error.to_string())))
-                })?);
+            pages.push(serde_json::from_slice(&body).map_err(|error| {
+                wrong(format!("its list is invalid JSON: {}", printable::value(&error.to_string())))
+            })?);
             let Some(next) = next else { return Ok(pages) };
             url = url.join(&next).map_err(|_| wrong("its next page has no address".into()))?;
             if !self.transport().is_own(&url) {

@@ -77,7 +77,7 @@ impl InFlightLimit {
         .await
     }
 
-    /// Tries anew after every change, until there is an answer.
+    /// Tries again after every change, until there is an answer.
     async fn when<T>(&self, mut attempt: impl FnMut(&mut InFlightState) -> Option<T>) -> T {
         loop {
             let mut changed = std::pin::pin!(self.changed.notified());

@@ -10,7 +10,7 @@ use super::manifest::{
 use super::pull::{fetch_manifest, fetch_whole};
 use crate::oci::Platform;
 
-/// Indexes lie in indexes so many deep at most.
+/// Indexes are in indexes so many deep at most.
 const DEEPEST: usize = 4;
 
 /// So many manifests of one image are read at most.

@@ -68,7 +68,7 @@ impl RegistryClient {
         let scheme = match response.status().as_u16() {
             401 => auth::choose_scheme(&challenges(&response)).ok_or_else(|| RegistryError::Protocol {
                 subject: Box::new(subject.clone()),
-                reason: "it asks for a login in a way that is not supported (Basic and Bearer are)".into(),
+                reason: "it requires an unsupported authentication scheme (Basic and Bearer are supported)".into(),
             })?,
             // Some registries have nothing at this address; the call itself will tell.
             _ => Scheme::Open,

@@ -60,7 +60,7 @@ pub enum DocumentError {
     Digest { position: usize, digest: String },
     #[error("entry {position} has the size {size}")]
     Size { position: usize, size: i64 },
-    #[error("its blobs have more than {} GiB, as it says", LARGEST_IMAGE >> 30)]
+    #[error("it declares more than {} GiB of blobs", LARGEST_IMAGE >> 30)]
     Huge,
     #[error("entry {position} has the media type \"{media_type}\", which can be none")]
     EntryType { position: usize, media_type: String },

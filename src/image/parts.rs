@@ -1,4 +1,4 @@
-//! The documents of an image that is to be pushed, read from where they lie on this side.
+//! The documents of an image that is to be pushed, read from where they are on this side.
 
 use std::io::{self, Read};
 
@@ -10,7 +10,7 @@ use crate::oci::Image;
 use super::error::RegistryError;
 use super::manifest::{self, Descriptor, DocumentContent, IndexEntry, LARGEST_DOCUMENT};
 
-/// Where the blobs of images lie on this side.
+/// Where the blobs of images are on this side.
 pub trait ImageSource: Send + Sync {
     /// Opens an index, manifest, config or layer for reading, from its first byte on.
     fn open(&self, digest: &Digest) -> io::Result<Box<dyn Read + Send>>;

@@ -1,4 +1,4 @@
-//! Writing images into a registry, straight from where they lie, and never twice.
+//! Writing images into a registry, straight from where they are, and never twice.
 
 use std::collections::{HashMap, HashSet};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};

@@ -15,7 +15,7 @@ const LONGEST_PAUSE: Duration = Duration::from_secs(15);
 /// The longest pause that a registry may ask for; a longer one is reported instead of waited for.
 const LONGEST_ASKED_PAUSE: Duration = Duration::from_secs(120);
 
-/// A host that cannot be connected to is most often a wrong name or a closed port, which waiting does not mend.
+/// A host that cannot be connected to is most often a wrong name or a closed port, which waiting does not fix.
 const MOST_CONNECTS: u32 = 3;
 
 /// The pause before the attempt that follows `attempt`, which failed; `None` where there is to be no other.

@@ -17,7 +17,7 @@ use crate::handshake::AcceptAnyCertificate;
 pub enum TlsError {
     #[error("the CA certificate is not readable PEM: {reason}")]
     Pem { reason: String },
-    #[error("the CA file holds no certificate: a PEM block \"BEGIN CERTIFICATE\" is needed")]
+    #[error("the CA file contains no certificate: a PEM block \"BEGIN CERTIFICATE\" is needed")]
     NoCertificate,
     #[error("certificate {position} of the CA file is damaged: {reason}")]
     Certificate { position: usize, reason: String },

@@ -50,7 +50,7 @@ pub(super) enum CallBody<'a> {
     Bytes(Bytes),
     /// A form with a login in it, which goes where the login may be shown and nowhere else.
     Login(SecretString),
-    /// Opened anew for each attempt.
+    /// Opened again for each attempt.
     Stream {
         open: &'a (dyn Fn(Arc<AtomicU64>) -> reqwest::Body + Send + Sync),
         size: u64,
@@ -161,9 +161,9 @@ impl Transport {
             return Ok(mended);
         }
         match (from.scheme(), target.scheme()) {
-            ("https", "http") if !self.lenient => Err(protocol("it leads from HTTPS to plain HTTP")),
+            ("https", "http") if !self.lenient => Err(protocol("it redirects from HTTPS to plain HTTP")),
             (_, "http" | "https") => Ok(target),
-            _ => Err(protocol("it leads to an address that is not HTTP")),
+            _ => Err(protocol("it redirects to a URL that is not HTTP")),
         }
     }
 
@@ -223,7 +223,7 @@ impl Transport {
                 (request, None)
             }
             CallBody::Login(_) if shown != ShownLogin::Credentials => {
-                let reason = "its token server leads to another one, which must not see the login".into();
+                let reason = "its token server redirects to another one, which must not get the credentials".into();
                 return Err(RegistryError::Protocol { subject: Box::new(call.subject.clone()), reason });
             }
             CallBody::Login(form) => {
@@ -334,13 +334,13 @@ impl Transport {
         if let Some(problem) = certificate_problem(&error) {
             // One that looks into TLS shows a certificate of its own.
             let host = match &self.proxy {
-                Some(proxy) => format!("{} by way of the proxy {proxy}", self.host),
+                Some(proxy) => format!("{} through the proxy {proxy}", self.host),
                 None => self.host.clone(),
             };
             return RegistryError::Certificate { host, problem, source: Box::new(error) };
         }
         if is_no_http(&error) {
-            let reason = format!("it is no HTTP: {}", printable::value(&printable::chain(&error)));
+            let reason = format!("invalid HTTP: {}", printable::value(&printable::chain(&error)));
             return RegistryError::Protocol { subject: Box::new(subject.clone()), reason };
         }
         let (connect, subject, source) = (error.is_connect(), Box::new(subject.clone()), Box::new(error));

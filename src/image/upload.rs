@@ -84,7 +84,7 @@ impl From<RegistryError> for UploadError {
     }
 }
 
-/// Uploads a blob in one request, and anew from its first byte where the connection breaks.
+/// Uploads a blob in one request, and again from its first byte where the connection breaks.
 pub(super) async fn upload(
     client: &RegistryClient,
     repository: &str,
@@ -226,7 +226,7 @@ fn body(
 fn ends(reader: &mut dyn Read) -> io::Result<()> {
     match reader.read(&mut [0])? {
         0 => Ok(()),
-        _ => Err(io::Error::new(io::ErrorKind::InvalidData, "it is longer than its size says")),
+        _ => Err(io::Error::new(io::ErrorKind::InvalidData, "it is longer than its declared size")),
     }
 }
 

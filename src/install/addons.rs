@@ -53,7 +53,7 @@ fn refuses(cluster: &Cluster, found: &mut Refusals) {
             (
                 is_off(monitoring::CONSOLE, spec.monitoring.enabled),
                 "name",
-                "it has its address and its login from monitoring: write `monitoring: {enabled: true}`.",
+                "it uses the address and the credentials of monitoring: write `monitoring: {enabled: true}`.",
             ),
             (has_values, "sources.yaml.values", "manifests have no values; turn them into a chart."),
         ] {

@@ -35,9 +35,9 @@ pub struct Concern {
     pub commands: &'static [Tool],
     /// What the kernel must have.
     pub kernel: fn(&Cluster) -> Vec<KernelFeature>,
-    /// Folders that it fills, the programs' own aside.
+    /// Directories that it fills, the programs' own aside.
     pub room: fn(&Cluster) -> Vec<FilledFolder>,
-    /// The folder of its data, which is marked and emptied by `kk` alone.
+    /// The directory of its data, which is marked and emptied by `kk` alone.
     pub data: Option<&'static ProgramFolder>,
     /// What makes it hold on a host.
     pub install: fn(&Inputs, &Host) -> Result<Option<Step>, InstallError>,
@@ -170,14 +170,14 @@ impl KernelFeature {
     };
 }
 
-/// A folder that is filled while a cluster starts.
+/// A directory that is filled while a cluster starts.
 #[derive(Clone, Debug)]
 pub struct FilledFolder {
     pub folder: String,
     pub with: FilledBy,
 }
 
-/// What fills a folder.
+/// What fills a directory.
 #[derive(Clone, Copy, Debug)]
 pub enum FilledBy {
     Bytes(u64),
@@ -190,7 +190,7 @@ pub enum FilledBy {
 /// What is taken away when a host is cleaned.
 #[derive(Clone, Copy, Debug)]
 pub struct Leftovers {
-    /// Files, and folders with all that is in them.
+    /// Files, and directories with all that is in them.
     pub paths: &'static [&'static str],
     /// Network interfaces.
     pub links: &'static [&'static str],

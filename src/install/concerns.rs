@@ -85,7 +85,7 @@ pub fn images_of(cluster: &Cluster, host: &Host) -> Vec<Needed> {
     on(cluster, host).flat_map(|concern| (concern.images)(cluster, host)).filter(|needed| needed.at_start).collect()
 }
 
-/// The images of pods that may come to lie on any node.
+/// The images of pods that may come to be on any node.
 pub fn images_of_any(cluster: &Cluster) -> Vec<Needed> {
     let mut all = images(cluster);
     all.retain(|needed| !needed.at_start);
@@ -107,7 +107,7 @@ pub fn certificates() -> Vec<&'static CertificatePath> {
     all().flat_map(|concern| concern.certificates).collect()
 }
 
-/// The data folders of all programs that hosts of this scope may have.
+/// The data directories of all programs that hosts of this scope may have.
 pub fn data_folders(scope: ConcernHosts) -> Vec<&'static ProgramFolder> {
     all().filter(|concern| concern.scope == scope).filter_map(|concern| concern.data).collect()
 }

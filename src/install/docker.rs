@@ -1,6 +1,6 @@
 //! Docker's engine, for what runs in containers beside Kubernetes: Harbor.
 //!
-//! Nothing of it has a name that another Docker's things have: its programs and settings lie in [`HOME`], and its services are
+//! Nothing of it has a name that another Docker's things have: its programs and settings are in [`HOME`], and its services are
 //! [`UNIT`] and [`CONTAINERD`]. So this containerd is no node's, and a removal takes away what `kk` has brought alone.
 //!
 //! containerd is a service of its own, so that containers of a Docker that was killed can be ended before the next one starts.
@@ -88,7 +88,7 @@ pub fn of(cluster: &Cluster) -> Option<&'static Concern> {
     (cluster.spec.registry.kind.is_harbor() && !cluster.registry_hosts().is_empty()).then_some(&DOCKER)
 }
 
-/// The folder of the Docker on a host, which is Harbor's or that of a node.
+/// The directory of the Docker on a host, which is Harbor's or that of a node.
 pub fn data_on(cluster: &Cluster, host: &Host) -> String {
     let of_node =
         cluster.spec.kubernetes.container_manager == ContainerManager::Docker && ConcernHosts::Nodes.has(cluster, host);

@@ -1,4 +1,4 @@
-//! Draining a node: for good, or for a while, after which it takes pods again. What kk has cordoned for a while bears a mark, so that a
+//! Draining a node: permanently, or for a while, after which it takes pods again. What kk has cordoned for a while bears a mark, so that a
 //! node which somebody else has cordoned stays so.
 
 use std::fmt;
@@ -172,7 +172,7 @@ pub struct PodOnNode {
 }
 
 impl PodOnNode {
-    /// Whether it is lost for good when it is deleted.
+    /// Whether it is lost permanently when it is deleted.
     pub fn is_bare(&self) -> bool {
         self.owner.is_none() && !matches!(self.phase.as_str(), "Succeeded" | "Failed")
     }

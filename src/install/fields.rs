@@ -47,13 +47,13 @@ pub enum MadeWith {
     Settings,
 }
 
-/// What can be done where a cluster keeps a setting for good.
+/// What can be done where a cluster keeps a setting permanently.
 pub const AGAIN: &str = "create a new cluster with kk create cluster, and move the workloads";
 /// The same for a host.
 pub const NODE_AGAIN: &str = "remove the host with kk delete node, then add it again with kk add nodes";
 /// The same for an address.
 pub const MOVE: &str = "change the address on the host and in the cluster file, then run kk move";
-/// The same for a folder.
+/// The same for a directory.
 pub const MOUNT: &str = "stop the program, copy the data to the new disk, and mount that disk at the old path";
 
 /// The field takes effect.

@@ -15,7 +15,7 @@ pub struct Needed {
     pub release: Option<String>,
     /// Why it is asked for.
     pub because: &'static str,
-    /// Whether the host asks for it as soon as it starts. Otherwise its pods may come to lie on any node.
+    /// Whether the host asks for it as soon as it starts. Otherwise its pods may come to be on any node.
     pub at_start: bool,
 }
 

@@ -49,14 +49,14 @@ pub fn kubernetes(cluster: &Cluster) -> Step {
     parts.extend(emptied(cluster, ConcernHosts::Nodes));
     parts.extend(absent(&leaves(ConcernHosts::Nodes, |concern| concern.leaves.paths)));
     parts.push(Part::command(
-        "Remove empty folders",
+        "Remove empty directories",
         "[ -z \"$(find /etc/cni /opt/cni -maxdepth 0 -type d -empty 2>/dev/null)\" ]",
         "find /etc/cni /opt/cni -maxdepth 0 -type d -empty -delete",
     ));
     Step::new("remove/kubernetes", "Remove Kubernetes and containerd", parts)
 }
 
-/// Stops the kubelet: one that is started anew makes itself a node again.
+/// Stops the kubelet: one that is started again makes itself a node again.
 pub fn kubelet() -> Step {
     // A create that follows where this was cut off takes the host for one that joined halfway, and lets it join again.
     let forgotten = Part::Absent(Absent { path: super::kubernetes::JOINED.into() });
@@ -80,7 +80,7 @@ pub fn etcd(cluster: &Cluster, all: bool) -> Step {
     Step::new("remove/etcd", "Remove etcd", parts)
 }
 
-/// The cluster's snapshots and nothing else: the folder may be one that others write to.
+/// The cluster's snapshots and nothing else: the directory may be one that others write to.
 fn snapshots(cluster: &Cluster) -> Part {
     let folder = quote(cluster.spec.etcd.backup_dir.trim_end_matches('/'));
     let files = format!("{folder}/{}", etcd::snapshots_pattern(cluster));
@@ -91,7 +91,7 @@ fn snapshots(cluster: &Cluster) -> Part {
     )
 }
 
-/// A folder that has the name which KubeKey gives it goes when it holds nothing any more; another one is somebody's own.
+/// A directory that has the name which KubeKey gives it goes when it holds nothing any more; another one is somebody's own.
 fn emptied_of_kk(folder: &str, name: &str) -> Option<Part> {
     let folder = folder.trim_end_matches('/');
     folder.ends_with(name).then(|| {
@@ -112,7 +112,7 @@ pub fn registry(cluster: &Cluster, data: bool) -> Step {
     let services = concerns::services(ConcernHosts::Registry);
     let mut parts: Vec<Part> = services.iter().rev().map(|name| Part::stopped(format!("{name}.service"))).collect();
     parts.push(docker::no_network());
-    // Docker's folder holds the programs of a registry, and nothing of its own.
+    // Docker's directory holds the programs of a registry, and nothing of its own.
     let folders =
         data_folders(ConcernHosts::Registry).into_iter().filter(|folder| data || folder.name == docker::DATA.name);
     parts.extend(folders.map(|folder| folders::emptied(cluster, folder)));

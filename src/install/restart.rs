@@ -1,4 +1,4 @@
-//! Whether what runs began after the files that it has read were written, and starting it anew where it did not.
+//! Whether what runs began after the files that it has read were written, and starting it again where it did not.
 
 use std::time::Duration;
 
@@ -59,7 +59,7 @@ pub(super) fn restart_unit(unit: &str, files: &[&str]) -> Part {
 /// A static pod whose container has read these files as they are now.
 ///
 /// The kubelet starts what was stopped. It waits before it starts a container that has ended lately, 10 s at first and up to
-/// five minutes, and it forgets that when it begins anew.
+/// five minutes, and it forgets that when it begins again.
 pub(super) fn restart_container(name: &str, files: &[&str]) -> Part {
     Part::command(
         format!("Restart {name} if it started before its certificates were written"),

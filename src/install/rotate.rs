@@ -1,5 +1,5 @@
 //! Another authority in the place of one that hosts trust: what each pass of a rotation puts on them. What authorities
-//! sign is made anew as [`super::renew`] does it.
+//! sign is recreated as [`super::renew`] does it.
 
 use std::time::Duration;
 
@@ -91,7 +91,7 @@ fn signing_with(file: &str) -> Part {
             "grep -qxE ' *- {flag}=({USUAL_SIGNING}|{SIGNING})' {manifest} || exit 0\n\
              grep -qx ' *- {flag}={file}' {manifest} && pgrep -f '^kube-controller-manager .*{flag}={file}( |$)' >/dev/null"
         ),
-        // Beside its place and then renamed: the kubelet reads the folder at any time.
+        // Beside its place and then renamed: the kubelet reads the directory at any time.
         format!(
             "umask 077\nsed 's|^\\( *- {flag}=\\).*|\\1{file}|' {manifest} >/etc/kubernetes/kk-controller-manager.yaml\n\
              mv -f /etc/kubernetes/kk-controller-manager.yaml {manifest}"
@@ -225,7 +225,7 @@ fn published(turn: &RotationPass) -> Part {
     )
 }
 
-/// Pods read the authorities when they begin, and few read them again: their workloads start them anew, and are waited for.
+/// Pods read the authorities when they begin, and few read them again: their workloads start them again, and are waited for.
 /// What does not do so by itself is passed over.
 fn workloads(turn: &RotationPass) -> Vec<Part> {
     let ca = &turn.keys.kubernetes_ca.certificate;

@@ -15,7 +15,7 @@ use crate::host::{Step, quote};
 /// How long a script may take.
 const PATIENCE: Duration = Duration::from_secs(3600);
 
-/// A script with the files that lie beside it.
+/// A script with the files that are beside it.
 #[derive(Clone, Debug)]
 pub struct PreparedScript {
     /// Tells scripts apart that have one name: `postInstall-0`, `shop-preInstall-1`.
@@ -27,7 +27,7 @@ pub struct PreparedScript {
 /// A file beside a script.
 #[derive(Clone, Debug)]
 pub struct Material {
-    /// Without folders.
+    /// Without directories.
     pub name: String,
     pub content: MaterialContent,
 }

@@ -17,7 +17,7 @@ pub struct Symptom {
 /// The concerns that a host may speak of.
 pub const CONCERNS: [&str; 7] = ["nodes", "control-plane", "endpoint", "etcd", "addons", "services", "disk"];
 
-/// More lines than any cluster has nodes, folders and services.
+/// More lines than any cluster has nodes, directories and services.
 const MOST_LINES: usize = 20_000;
 
 /// A script that prints what [`parse`] reads.
@@ -36,7 +36,7 @@ pub fn script(cluster: &Cluster, host: &Host) -> String {
     script
 }
 
-/// Reads what the script printed; `None` where it did not come to its end. Lines that mean nothing are passed over: a host
+/// Reads what the script printed; `None` where it did not finish. Lines that mean nothing are passed over: a host
 /// may say anything.
 pub fn parse(answer: &str) -> Option<Vec<Symptom>> {
     let lines = || answer.lines().take(MOST_LINES);

@@ -9,7 +9,7 @@ use crate::cluster::{Cluster, Host};
 /// One file of the archive, and the commands that print it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SupportOutput {
-    /// Its path below the host's folder.
+    /// Its path below the host's directory.
     pub path: String,
     pub script: String,
 }

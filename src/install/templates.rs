@@ -23,7 +23,7 @@ use place::TemplateReader;
 /// A template by its name, with its built-in text.
 pub type BuiltInTemplate = (&'static str, &'static str);
 
-/// Templates of these names, embedded from the folder `templates`.
+/// Templates of these names, embedded from the directory `templates`.
 macro_rules! embedded {
     ($($name:literal),+ $(,)?) => {
         &[$(($name, include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/templates/", $name)))),+]

@@ -69,7 +69,7 @@ pub fn script(cluster: &Cluster, host: &Host, lead: bool) -> String {
     )
 }
 
-/// Reads what the script printed; `None` where it did not come to its end. Lines that are none of its own are passed
+/// Reads what the script printed; `None` where it did not finish. Lines that are none of its own are passed
 /// over.
 pub fn parse(text: &str) -> Option<UpgradeFacts> {
     let mut facts = UpgradeFacts::default();

@@ -21,7 +21,7 @@ use crate::run::Command;
 /// How long a node may take to say what it runs.
 const LIMIT: Duration = Duration::from_secs(60);
 
-/// Looks at the nodes, keeps their authorities' keys in the site's folder, and takes etcd and the nodes over.
+/// Looks at the nodes, keeps their authorities' keys in the site's directory, and takes etcd and the nodes over.
 pub async fn run(options: InstallationOptions, events: Events) -> Result<InstallationOutcome, JobError> {
     let mut installation = Installation::begin(Command::Adopt, InstallExtent::Cluster, &options, &events).await?;
     let cluster = installation.cluster.clone();
@@ -155,7 +155,7 @@ fn refuse_others(
                     add(
                         host,
                         format!("its etcd keeps its data in {}", seen.etcd_data),
-                        "name that folder as spec.etcd.dataDir",
+                        "name that directory as spec.etcd.dataDir",
                     );
                 }
             }

@@ -68,10 +68,11 @@ pub struct Prune {
     pub confirm: Box<dyn Fn(&str) -> bool>,
 }
 
-/// The folder in which exports keep what they fetched.
+/// The directory in which exports keep what they fetched.
 pub fn path() -> Result<PathBuf, JobError> {
     Cache::default_root().ok_or_else(|| {
-        JobError::new(Kind::Usage, "there is no folder to keep downloads in").hint("Set HOME, or KK_CACHE to a folder.")
+        JobError::new(Kind::Usage, "there is no directory for the download cache")
+            .hint("Set HOME, or KK_CACHE to a directory.")
     })
 }
 

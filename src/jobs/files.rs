@@ -43,7 +43,7 @@ pub fn cluster_with_lines(path: &Path, host: &str) -> Result<(Cluster, Vec<Strin
     Ok((cluster::resolve(file, path), lines))
 }
 
-/// Where an output is written that the user names: a link is followed. What is no plain file is refused (a folder, a FIFO, a
+/// Where an output is written that the user names: a link is followed. What is no plain file is refused (a directory, a FIFO, a
 /// device), and a place where nothing can be written.
 pub fn look_at_output(path: &Path) -> Result<disk::OutputFile, JobError> {
     disk::find_output(path).map_err(|error| JobError::new(Kind::Usage, error.to_string()))
@@ -119,9 +119,9 @@ pub fn settle_version(cluster: &mut Cluster, inventory: &Inventory) -> Result<()
     }
     match inventory.versions("kubeadm").as_slice() {
         [only] => cluster.spec.kubernetes.version = (*only).to_owned(),
-        [] => return Err(JobError::new(Kind::Bundle, "the bundle holds no Kubernetes")),
+        [] => return Err(JobError::new(Kind::Bundle, "the bundle does not contain Kubernetes")),
         several => {
-            let message = format!("the bundle holds several versions of Kubernetes: {}", several.join(", "));
+            let message = format!("the bundle contains several Kubernetes versions: {}", several.join(", "));
             return Err(JobError::new(Kind::File, message)
                 .hint(format!("name one as spec.kubernetes.version in {}", cluster.path.display())));
         }

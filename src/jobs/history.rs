@@ -63,7 +63,7 @@ impl JournalCheck {
         if self.journals.faults.is_empty() && receipts == 0 {
             return Ok(());
         }
-        Err(JobError::new(Kind::Different, "the journals of this site are not as they were written")
+        Err(JobError::new(Kind::Different, "the journals of this site have been modified")
             .hint("compare them with a copy, such as the one in a support bundle"))
     }
 }

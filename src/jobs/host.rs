@@ -45,7 +45,7 @@ pub fn serve(options: ServeOptions) -> Result<(), JobError> {
 /// Fetches one file.
 pub fn fetch(options: FetchOptions) -> Result<(), JobError> {
     let sha256 = Digest::from_hex(&options.sha256)
-        .map_err(|source| JobError::new(Kind::Usage, "--sha256 is no digest").because(source))?;
+        .map_err(|source| JobError::new(Kind::Usage, "--sha256 is not a valid digest").because(source))?;
     let wanted = Fetch { from: options.from, token: token()?, sha256, size: options.size, to: options.to };
     peer::fetch(&wanted).map_err(|source| JobError::new(Kind::Host, "cannot fetch").because(source))
 }

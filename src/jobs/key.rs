@@ -47,7 +47,7 @@ pub fn trusted(paths: &[PathBuf], namespace: Namespace) -> Result<Vec<PublicKey>
 pub fn public_key(path: &Path) -> Result<PublicKey, JobError> {
     let text = read(path)?;
     PublicKey::parse(&text)
-        .map_err(|source| JobError::new(Kind::File, format!("{} is no public key", path.display())).because(source))
+        .map_err(|source| JobError::new(Kind::File, format!("{} is not a public key", path.display())).because(source))
 }
 
 /// Who vouches for this key: what `kk key endorse` wrote beside its `.pub` file, if it is there.

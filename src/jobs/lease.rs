@@ -46,7 +46,7 @@ pub async fn run(options: LeaseOptions, events: Events) -> Result<BrokenLeases, 
         .into_iter()
         .filter_map(|(host, lease)| if let Lease::Held(held) = lease { Some((host, held)) } else { None })
         .collect();
-    // A run of this very folder has ended: its lock is held here.
+    // A run of this very directory has ended: its lock is held here.
     let at_work = |held: &&HeldLease| !held.is_killed() && held.id != lock.holder().id;
     let (named, working): (Vec<_>, Vec<_>) = (held.iter().collect(), held.values().filter(at_work).collect());
     if !working.is_empty() {

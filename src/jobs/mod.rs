@@ -3,7 +3,7 @@
 //!
 //! - [`other_cluster`]: clusters that `kk` did not install, known by a kubeconfig.
 //! - [`installation`]: what every verb goes through that installs from a bundle.
-//! - [`site`]: the site's folder, the sessions to its hosts, and the run of a plan on them.
+//! - [`site`]: the site's directory, the sessions to its hosts, and the run of a plan on them.
 //! - `bundle`: the bundle that a command works from, found, opened, proven and accepted.
 //! - [`addon`] and [`registry`]: besides their verbs, the way of addons to releases, and work in the private registry.
 //! - [`password`]: passwords and passphrases from outside.

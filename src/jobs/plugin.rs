@@ -15,18 +15,18 @@ const PREFIX: &str = "kk-";
 #[serde(rename_all = "camelCase")]
 pub struct Plugin {
     pub path: PathBuf,
-    /// What is run in its place: a command of `kk`, or a program in an earlier folder.
+    /// What is run in its place: a command of `kk`, or a program in an earlier directory.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub hidden_by: Option<String>,
 }
 
-/// The folders of the PATH. Relative ones are left out: what is run must not depend on where it is run.
+/// The directories of the PATH. Relative ones are left out: what is run must not depend on where it is run.
 pub fn search_path() -> Vec<PathBuf> {
     let path = std::env::var_os("PATH").unwrap_or_default();
     std::env::split_paths(&path).filter(|folder| folder.is_absolute()).collect()
 }
 
-/// Every plugin in these folders, in their order. `is_own` tells the names of `kk`'s own commands.
+/// Every plugin in these directories, in their order. `is_own` tells the names of `kk`'s own commands.
 pub fn list(folders: &[PathBuf], is_own: impl Fn(&str) -> bool) -> Vec<Plugin> {
     let mut known: BTreeMap<String, PathBuf> = BTreeMap::new();
     let mut plugins: Vec<Plugin> = Vec::new();
@@ -37,7 +37,7 @@ pub fn list(folders: &[PathBuf], is_own: impl Fn(&str) -> bool) -> Vec<Plugin> {
         names.sort();
         for name in names {
             let path = folder.join(&name);
-            // A folder may be named twice.
+            // A directory may be named twice.
             if !is_program(&path) || plugins.iter().any(|plugin| plugin.path == path) {
                 continue;
             }

@@ -117,7 +117,7 @@ async fn look_further(
     programs
 }
 
-/// Names the programs, and writes a little file into this folder, or into the next one above that is there, and removes it.
+/// Names the programs, and writes a little file into this directory, or into the next one above that is there, and removes it.
 fn script(folder: Option<&str>) -> String {
     let programs = PROGRAMS.join(" ");
     let mut text =

@@ -28,7 +28,7 @@ const DAYS: i64 = 3650;
 /// What the command was asked to do.
 pub struct RegistryProxyOptions {
     pub listen: SocketAddr,
-    /// containerd's folder with a `hosts.toml` for each registry.
+    /// containerd's directory with a `hosts.toml` for each registry.
     pub hosts: PathBuf,
     /// For what must stay the same while Docker runs.
     pub state: PathBuf,

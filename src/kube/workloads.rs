@@ -180,7 +180,7 @@ impl Application {
                 let node =
                     |one: &Object| one.spec["nodeName"].as_str().map(|node| format!(" ({node})")).unwrap_or_default();
                 let names = writers.iter().map(|one| printable::value(&format!("{}{}", one.reference(), node(one))));
-                let message = format!("these have not ended within {} s, and may still write", SHUTDOWN.as_secs());
+                let message = format!("these have not stopped within {} s, and may still write", SHUTDOWN.as_secs());
                 return Err(Failure::new(message).details(names));
             }
         }

@@ -14,7 +14,7 @@ pub struct Manifest {
     /// `metadata.name`.
     pub name: String,
     pub spec: ManifestSpec,
-    /// The file that it was read from; paths in it are relative to its folder.
+    /// The file that it was read from; paths in it are relative to its directory.
     pub path: PathBuf,
 }
 

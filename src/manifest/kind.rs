@@ -288,7 +288,7 @@ pub struct ManifestChart {
     /// `oci://registry.example.org/charts`, which has the chart under its name.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub repo: String,
-    /// Instead of `repo`: an archive (`.tgz`) or a chart folder on the exporting machine, relative to the manifest.
+    /// Instead of `repo`: an archive (`.tgz`) or a chart directory on the exporting machine, relative to the manifest.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub path: String,
     /// SHA-256 of the archive, as hex digits. Without it, kk checks the digest in the repository's index, or that of

@@ -1,6 +1,6 @@
 //! The lock: exactly what a manifest means today. Every tag a digest, every download a SHA-256 and a size.
 //!
-//! It lies beside the manifest (`manifest.yaml` → `manifest.lock`), belongs under version control with it, and is
+//! It is beside the manifest (`manifest.yaml` → `manifest.lock`), belongs under version control with it, and is
 //! carried in the bundle. As long as it fits the manifest, an export makes the same bundle, byte for byte.
 
 use std::collections::BTreeSet;

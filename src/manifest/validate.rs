@@ -47,7 +47,7 @@ pub fn validate(file: &ManifestFile) -> Vec<Problem> {
     for (index, required) in spec.signatures.iter().flat_map(|signatures| &signatures.required).enumerate() {
         if required.key_files.is_empty() {
             let path = all.key("signatures").key("required").index(index).key("keyFiles");
-            problems.add(path.clone(), format!("{path} is empty: no signature could fit"));
+            problems.add(path.clone(), format!("{path} is empty: no signature could match"));
         }
     }
     auths(&all.key("registry").key("auths"), &spec.registry.auths, &mut problems);
@@ -69,7 +69,7 @@ fn own_arches(path: &YamlPath, arches: &[String], problems: &mut Problems) {
     }
 }
 
-/// Of several versions of etcd the highest is what hosts get, so what lies on the way to it must be lower.
+/// Of several versions of etcd the highest is what hosts get, so what is on the way to it must be lower.
 fn etcd_via(etcd: &ManifestEtcd, problems: &mut Problems) {
     let path = YamlPath::of("spec.components.etcd");
     let read = |text: &str| Version::parse(text.strip_prefix('v').unwrap_or(text)).ok();
@@ -77,7 +77,7 @@ fn etcd_via(etcd: &ManifestEtcd, problems: &mut Problems) {
     for (index, via) in etcd.via.iter().enumerate() {
         if read(via).is_none_or(|via| version.as_ref().is_none_or(|version| via >= *version)) {
             let message = match etcd.version.is_empty() {
-                true => format!("{path}.via names {via:?}, and there is no version to which it would be the way"),
+                true => format!("{path}.via is set to {via:?}, but the version is missing"),
                 false => format!("{via:?} is not a version of etcd before {}", etcd.version),
             };
             problems.add(path.key("via").index(index), message);
@@ -197,11 +197,11 @@ fn address_trouble(text: &str, schemes: &[&str]) -> Option<String> {
         return Some(format!("must begin with {} or {last}", first.join(", ")));
     }
     match Url::parse(text) {
-        Err(error) => Some(format!("is no address: {error}")),
+        Err(error) => Some(format!("is not a valid address: {error}")),
         Ok(url) if !url.username().is_empty() || url.password().is_some() => {
             Some("contains a user name or password, and the manifest is part of the bundle: remove them".to_owned())
         }
-        Ok(url) if url.host_str().is_none_or(str::is_empty) => Some("names no host".to_owned()),
+        Ok(url) if url.host_str().is_none_or(str::is_empty) => Some("has no host".to_owned()),
         Ok(_) => None,
     }
 }

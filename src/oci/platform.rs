@@ -26,7 +26,7 @@ pub struct PlatformError {
 }
 
 impl Platform {
-    /// Attestations lie in an index as manifests for this platform; nothing runs on it.
+    /// Attestations are in an index as manifests for this platform; nothing runs on it.
     pub fn is_attestation(&self) -> bool {
         self.os == "unknown" && self.arch == "unknown"
     }

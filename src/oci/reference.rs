@@ -101,7 +101,7 @@ impl RegistryPath {
         &self.repository
     }
 
-    /// The first folder of the repository: Harbor calls it a project.
+    /// The first directory of the repository: Harbor calls it a project.
     pub fn project(&self) -> Option<&str> {
         self.repository.split_once('/').map(|(project, _)| project)
     }
@@ -170,7 +170,7 @@ fn parse(text: &str) -> Result<Reference, String> {
         return Err("it begins with a scheme; write only host/name:tag".into());
     }
     if text.split_once('/').is_some_and(|(host, _)| host.contains('@')) {
-        return Err("it has a login before the registry; write only host/name:tag".into());
+        return Err("it has credentials before the registry; write only host/name:tag".into());
     }
     let (name, tag, digest) = parse_target(text)?;
     if name.len() == 64 && name.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f')) {

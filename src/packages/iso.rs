@@ -14,7 +14,7 @@ const SECTOR: u64 = 2048;
 /// The volume descriptors begin in this sector (ECMA-119, 8.1); there are few.
 const DESCRIPTORS: std::ops::Range<u64> = 16..48;
 
-/// Far more than repositories have of folders within folders, of files, and of bytes that name the files of one folder.
+/// Far more than repositories have of directories within directories, of files, and of bytes that name the files of one directory.
 const DEEPEST: usize = 16;
 const MOST_FILES: usize = 200_000;
 const LARGEST_FOLDER: u32 = 64 << 20;
@@ -73,7 +73,7 @@ impl<R: Read + Seek> RepositoryFiles for InImage<'_, R> {
     }
 }
 
-/// The root folder, as the primary volume descriptor has it (ECMA-119, 8.4).
+/// The root directory, as the primary volume descriptor has it (ECMA-119, 8.4).
 fn root(image: &mut (impl Read + Seek)) -> Result<ImageExtent, PackagesError> {
     for sector in DESCRIPTORS {
         let descriptor = bytes(image, ImageExtent { sector: sector as u32, length: SECTOR as u32 })?;
@@ -101,7 +101,7 @@ fn bytes(image: &mut (impl Read + Seek), extent: ImageExtent) -> Result<Vec<u8>,
 
 struct Walk<'a, R> {
     image: &'a mut R,
-    /// Folders that were read: a damaged image may lead back to one.
+    /// Directories that were read: a damaged image may lead back to one.
     seen: BTreeSet<ImageExtent>,
     files: &'a mut Vec<(String, ImageExtent)>,
 }
@@ -131,7 +131,7 @@ impl<R: Read + Seek> Walk<'_, R> {
         let (extent, flags) = (extent(record).ok_or(PackagesError::Iso)?, record.get(25).copied().unwrap_or_default());
         let length = usize::from(record.get(32).copied().unwrap_or_default());
         let plain = record.get(33..33 + length).ok_or(PackagesError::Iso)?;
-        // The folder itself and the one above it.
+        // The directory itself and the one above it.
         if matches!(plain, [0] | [1] | []) {
             return Ok(());
         }
@@ -161,7 +161,7 @@ impl<R: Read + Seek> Walk<'_, R> {
             let mut rest = area.as_slice();
             while let Some(entry) = rest.get(2).and_then(|length| rest.get(..usize::from(*length).max(4))) {
                 match entry {
-                    // Flags of the entry: this folder, and the one above it, have none of their own.
+                    // Flags of the entry: this directory, and the one above it, have none of their own.
                     [b'N', b'M', _, _, flags, piece @ ..] if flags & 0b110 == 0 => name.extend_from_slice(piece),
                     [b'C', b'E', ..] => next = continuation(entry),
                     [b'S', b'T', ..] => break,

@@ -1,7 +1,7 @@
 //! Packages of an operating system, as a bundle carries them: a repository for apt or dnf in one tar.
 //!
 //! The tar begins with a list of what is in it, so that a site knows that before it touches a host. The other files are the
-//! repository as its tools made it; hosts unpack it and install from the folder.
+//! repository as its tools made it; hosts unpack it and install from the directory.
 
 mod iso;
 mod set;
@@ -18,10 +18,12 @@ pub enum PackagesError {
     Empty,
     #[error("there are packages for apt and for dnf in it")]
     Mixed,
-    #[error("there is no package index at its root; run {0} in the folder that it was made from, then make it again")]
+    #[error(
+        "there is no package index at its root; run {0} in the directory that it was made from, then make it again"
+    )]
     NoIndex(&'static str),
     #[error(
-        "its indexes are in {0}, as on an installation medium, and not at its root; add these folders as package sources to a machine with \
+        "its indexes are in {0}, as on an installation medium, and not at its root; add these directories as package sources to a machine with \
          that system, and run kk artifact packages build there"
     )]
     IndexElsewhere(String),

@@ -50,7 +50,7 @@ impl Manager {
         }
     }
 
-    /// The folder of a repository, if this file is its index; empty at the root.
+    /// The directory of a repository, if this file is its index; empty at the root.
     fn indexed(self, path: &str) -> Option<&str> {
         let indexes: &[&str] = match self {
             Self::Apt => &["Packages", "Packages.gz", "Packages.xz"],
@@ -170,7 +170,7 @@ pub fn write(
     Ok(set)
 }
 
-/// The first of these folders, and how many there are besides.
+/// The first of these directories, and how many there are besides.
 fn some_of(folders: &BTreeSet<&str>) -> String {
     const SHOWN: usize = 3;
     let first: Vec<String> = folders.iter().take(SHOWN).map(|folder| printable::value(folder)).collect();
@@ -180,7 +180,7 @@ fn some_of(folders: &BTreeSet<&str>) -> String {
     }
 }
 
-/// Whether a host that unpacks it would write outside the folder, or a file of another name.
+/// Whether a host that unpacks it would write outside the directory, or a file of another name.
 fn leads_elsewhere(path: &str) -> bool {
     path.split('/').any(|part| matches!(part, "" | "." | "..")) || path.chars().any(|char| char.is_control())
 }

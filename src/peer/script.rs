@@ -20,12 +20,12 @@ const RUN: Duration = Duration::from_secs(7 * 24 * 3600);
 #[derive(Clone, Debug)]
 pub struct PeerFolder {
     places: RecordPaths,
-    /// Sets this run's folder apart from what killed runs left.
+    /// Sets this run's directory apart from what killed runs left.
     run: String,
 }
 
 impl PeerFolder {
-    /// A folder for one run; `run` is a word of letters and digits.
+    /// A directory for one run; `run` is a word of letters and digits.
     pub fn new(places: &RecordPaths, run: &str) -> Self {
         Self { places: places.clone(), run: run.chars().filter(char::is_ascii_alphanumeric).collect() }
     }
@@ -39,7 +39,7 @@ impl PeerFolder {
         format!("{}/kk", self.folder())
     }
 
-    /// Makes the folder, takes away those of earlier runs, and says what system the host is.
+    /// Makes the directory, takes away those of earlier runs, and says what system the host is.
     pub fn pitch(&self) -> Script {
         let text = format!("{}\nuname -sm", self.prelude());
         Script::new(text, SHORT)
@@ -55,7 +55,7 @@ impl PeerFolder {
         )
     }
 
-    /// Serves for as long as the session lasts, and takes the folder away when it ends. The token is in the script, which
+    /// Serves for as long as the session lasts, and takes the directory away when it ends. The token is in the script, which
     /// comes on standard input, and in no argument.
     pub fn serve(&self, listen: IpAddr, token: &PeerToken) -> Script {
         let text = format!(
@@ -117,7 +117,7 @@ impl PeerFolder {
         Script::new(text, longest(source.size) + SHORT)
     }
 
-    /// Takes the folder away.
+    /// Takes the directory away.
     pub fn strike(&self) -> Script {
         let state = quote(&self.places.state);
         Script::new(

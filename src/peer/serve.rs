@@ -1,4 +1,4 @@
-//! The server: what lies in one folder, under its digests, for those who know the token.
+//! The server: what is in one directory, under its digests, for those who know the token.
 
 use std::fs::File;
 use std::io::{self, BufReader, Write};

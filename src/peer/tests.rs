@@ -8,7 +8,7 @@ use std::time::Duration;
 use super::*;
 use crate::digest::Digest;
 
-/// A server of this folder, for as long as the test lasts.
+/// A server of this directory, for as long as the test lasts.
 fn server(folder: &Path, token: &PeerToken) -> SocketAddr {
     let (sender, receiver) = std::sync::mpsc::channel();
     let options = Serve {

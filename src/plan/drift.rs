@@ -7,7 +7,7 @@ use super::survey::{PartFinding, StepPlace, Survey};
 use super::{Order, Plan, Stage, Task};
 use crate::host::{Part, Step};
 
-/// Of a plan, what lies on hosts and can be held against it: files, lines, folders, links, binaries, archives and units. By
+/// Of a plan, what is on hosts and can be held against it: files, lines, directories, links, binaries, archives and units. By
 /// host, each in one step, so that one round trip looks at all of a host.
 ///
 /// Of commands those are compared that read a document, such as the settings of a kubelet: it says what is to be. What others bring
@@ -35,7 +35,7 @@ pub fn managed(plan: &Plan) -> BTreeMap<String, Plan> {
     parts.into_iter().map(|(host, parts)| (host.to_owned(), whole(host, parts))).collect()
 }
 
-/// Several steps see to the same folder, and one look at it is enough. Of equals the last stays, which has the last word.
+/// Several steps see to the same directory, and one look at it is enough. Of equals the last stays, which has the last word.
 fn once(parts: Vec<&Part>) -> Vec<Part> {
     let last: BTreeMap<String, usize> =
         parts.iter().enumerate().map(|(index, part)| (part.describe(), index)).collect();
@@ -67,7 +67,7 @@ pub fn lines(host: &str, plan: &Plan, survey: &Survey) -> (Vec<StatusLine>, Vec<
         .map(|(part, finding)| line(part.describe(), false, difference(part, finding)))
         .collect();
     if differing.is_empty() {
-        let detail = format!("{} files, folders, links and units are unchanged", compared.len());
+        let detail = format!("{} files, directories, links and units are unchanged", compared.len());
         return (vec![line(String::new(), true, detail)], unknown.collect());
     }
     (differing, unknown.collect())
@@ -131,7 +131,7 @@ mod tests {
             Task::Host { steps, .. } => steps[0].parts.iter().map(Part::describe).collect::<Vec<_>>().join(", "),
             Task::Operator(_) => String::new(),
         };
-        insta::assert_snapshot!(parts("node1"), @"file /etc/kk/a, folder /etc/kk, unit kubelet.service");
+        insta::assert_snapshot!(parts("node1"), @"file /etc/kk/a, directory /etc/kk, unit kubelet.service");
         assert_eq!(parts("node2"), "");
     }
 

@@ -5,7 +5,7 @@ use super::stages::{StageId, Stages};
 use crate::cluster::Host;
 use crate::install::{Inputs, InstallError, endpoint};
 
-/// Leads these hosts to the endpoint. A virtual address is raised before anybody is led to it.
+/// Leads these hosts to the endpoint. A virtual IP is raised before anybody is led to it.
 pub(super) fn endpoint(
     stages: &mut Stages,
     inputs: &Inputs,
@@ -15,7 +15,7 @@ pub(super) fn endpoint(
 ) -> Result<StageId, InstallError> {
     let control_planes = inputs.cluster.control_planes().into_iter();
     let raised = stages
-        .stage("virtual-address", "Start the virtual address")
+        .stage("virtual-address", "Start the virtual IP")
         .after(after)
         .order(order)
         .try_each(control_planes.filter(|host| hosts.iter().any(|led| led.name == host.name)), |host| {

@@ -13,7 +13,7 @@ pub fn snapshot_etcd(cluster: &Cluster, host: &str, name: &SnapshotName) -> Plan
     stages.plan(cluster)
 }
 
-/// Every member is made anew from a snapshot.
+/// Every member is recreated from a snapshot.
 ///
 /// Nothing is stopped before every member's host has verified the snapshot. API servers stop first and start last: one
 /// that ran meanwhile would serve from its memory what etcd no longer has.

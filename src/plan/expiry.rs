@@ -62,7 +62,7 @@ pub enum CertificateValidity {
     Unreadable,
 }
 
-/// Whether what runs uses what lies there.
+/// Whether what runs uses what is there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum CertificateUse {
@@ -259,7 +259,7 @@ mod tests {
                 ("/etc/kubernetes/pki/front-proxy-client.crt", file(NOW - 10, Ok(certificate("front-proxy-ca", 20)))),
                 ("/etc/kubernetes/admin.conf", file(NOW, Ok(certificate("kubernetes-ca", 0)))),
                 ("/etc/kubernetes/scheduler.conf", file(NOW, Ok(certificate("kubernetes-ca", 100)))),
-                ("/etc/ssl/etcd/ssl/member.pem", file(NOW, Err("it holds no certificate".into()))),
+                ("/etc/ssl/etcd/ssl/member.pem", file(NOW, Err("it contains no certificate".into()))),
                 ("/etc/registry/ssl/registry.crt", file(NOW, Ok(certificate("kk-registry-ca", 3650)))),
             ]),
             began: BTreeMap::from([("kube-apiserver", NOW - 50), ("etcd.service", NOW), ("registry.service", NOW)]),
@@ -296,7 +296,7 @@ mod tests {
         ");
         assert_eq!(expiry.count(), (2, 1));
         assert_eq!(expiry.remedies(Path::new("c.yaml")), ["kk certs renew -f c.yaml"]);
-        assert_eq!(expiry.unreadable(), ["node1: /etc/ssl/etcd/ssl/member.pem: it holds no certificate"]);
+        assert_eq!(expiry.unreadable(), ["node1: /etc/ssl/etcd/ssl/member.pem: it contains no certificate"]);
         assert_eq!(expiry.unused().len(), 3);
         assert_eq!(expiry.unseen, [UnseenHost { host: "node2".into(), reason: "no route to host".into() }]);
     }

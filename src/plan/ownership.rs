@@ -1,4 +1,4 @@
-//! Whose hosts these are: a cluster file may name hosts of another cluster, and a folder may be another site's. Pure.
+//! Whose hosts these are: a cluster file may name hosts of another cluster, and a directory may be another site's. Pure.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -10,7 +10,7 @@ use crate::host::Facts;
 pub struct SiteIdentity {
     /// The name of its cluster.
     pub cluster: String,
-    /// `None` where its folder has no keys.
+    /// `None` where its directory has no keys.
     pub site: Option<String>,
     /// Digests of its authorities of Kubernetes and etcd.
     pub authorities: BTreeSet<String>,
@@ -134,7 +134,7 @@ mod tests {
                 "node8 trusts the CAs of another cluster",
             ]
         );
-        // A folder without keys owns nothing.
+        // A directory without keys owns nothing.
         assert_eq!(SiteIdentity::default().strangers(&found).len(), 7);
     }
 

@@ -34,7 +34,7 @@ pub fn repair(cluster: &Cluster, repairs: Vec<Repair>) -> Plan {
     stages.plan(cluster)
 }
 
-/// Copies the registry of one host into a folder there. `name` tells this run from others, here and in [`restore`].
+/// Copies the registry of one host into a directory there. `name` tells this run from others, here and in [`restore`].
 pub fn back_up(cluster: &Cluster, host: &Host, folder: &str, name: &str) -> Plan {
     let mut stages = Stages::in_sequence();
     stages.stage("backup", "Back up the registry").each([host], |_| [registry::backup::back_up(cluster, folder, name)]);

@@ -11,7 +11,7 @@ use crate::install::certs::CertificateName;
 use crate::install::renew::{self, Renewal};
 use crate::install::{InstallError, nodes};
 
-/// Stages that renew what is due, and see to it that what runs uses what lies there.
+/// Stages that renew what is due, and see to it that what runs uses what is there.
 ///
 /// What others depend upon comes first: etcd, and kubelets, which have to start what is stopped on control planes. Only
 /// one member of etcd and one control plane is restarted at a time, and the next not before it is well again.

@@ -65,7 +65,7 @@ pub struct ConcernStatus {
 pub struct StatusLine {
     /// A host, or `*` for the cluster.
     pub host: String,
-    /// What of it, such as a folder or a service; empty where that is said by the concern.
+    /// What of it, such as a directory or a service; empty where that is said by the concern.
     pub subject: String,
     pub well: bool,
     pub detail: String,

@@ -44,7 +44,7 @@ pub struct ChatRobot {
 pub enum AlertError {
     #[error("there is no receiver {0:?}")]
     Unknown(String),
-    #[error("this is no notification of Alertmanager: {0}")]
+    #[error("this is not an Alertmanager notification: {0}")]
     Notification(String),
     #[error("the template of messages cannot be used: {0}")]
     Template(String),

@@ -16,7 +16,7 @@ use crate::host::{Machine, Script, Step};
 pub(super) struct PeerSources<'a> {
     pub progress: &'a Arc<RunProgress>,
     pub peers: Option<&'a Peers>,
-    /// Where records lie on the host, and which hosts the run does without.
+    /// Where records are on the host, and which hosts the run does without.
     pub places: &'a RecordPaths,
 }
 
@@ -40,7 +40,7 @@ impl Executor {
         }
         let output = machine.run(&Script::new(staging_script(&sources, ways.places), STAGING_TIMEOUT)).await?;
         if output.status != 0 {
-            return Err(broken(machine, step, &output, "the host cannot take the files that it needs"));
+            return Err(broken(machine, step, &output, "the files that the host needs cannot be copied to it"));
         }
         let Some(peers) = ways.peers else {
             for source in sources {

@@ -66,7 +66,7 @@ impl VerifiedJournals {
     }
 }
 
-/// The journals in a folder with their numbers, the first run first. None where there is no folder.
+/// The journals in a directory with their numbers, the first run first. None where there is no directory.
 pub(super) fn journals(folder: &Path) -> io::Result<Vec<(u32, PathBuf)>> {
     let entries = match std::fs::read_dir(folder) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
@@ -83,7 +83,7 @@ pub(super) fn journals(folder: &Path) -> io::Result<Vec<(u32, PathBuf)>> {
     Ok(found)
 }
 
-/// The digest of the last line of all journals in a folder; `None` where nothing was written yet.
+/// The digest of the last line of all journals in a directory; `None` where nothing was written yet.
 pub fn head(folder: &Path) -> io::Result<Option<Digest>> {
     for (_, path) in journals(folder)?.into_iter().rev() {
         if let Some(line) = last_line(&path)? {
@@ -104,7 +104,7 @@ pub(super) fn linked(line: &str, previous: &Digest) -> String {
     format!("{{\"previous\":\"{previous}\",{}", line.strip_prefix('{').unwrap_or(line))
 }
 
-/// Reads all journals of a folder, and checks every digest.
+/// Reads all journals of a directory, and checks every digest.
 pub fn verify(folder: &Path) -> io::Result<VerifiedJournals> {
     let mut found = VerifiedJournals::default();
     let mut linked = false;

@@ -125,7 +125,7 @@ impl Command {
             | Self::AppBackup
             | Self::EtcdBackup
             | Self::RegistryBackup
-            // What a host that is gone for good needs, so that the rotation can go on.
+            // What a host that is gone permanently needs, so that the rotation can go on.
             | Self::EtcdRestore
             | Self::DeleteNode
             | Self::DeleteCluster

@@ -1,4 +1,4 @@
-//! Why a run did not come to its end.
+//! Why a run did not finish.
 
 use std::fmt;
 use std::io;
@@ -6,7 +6,7 @@ use std::path::PathBuf;
 
 use crate::host::MachineError;
 
-/// Why a run did not come to its end.
+/// Why a run did not finish.
 #[derive(Debug, thiserror::Error)]
 pub enum RunError {
     /// Steps failed. What ran beside them was finished, nothing new was begun.
@@ -17,7 +17,7 @@ pub enum RunError {
         unfinished: usize,
     },
     /// Somebody asked for a stop.
-    #[error("stopped before the end: {unfinished} steps are left")]
+    #[error("stopped with {unfinished} steps left")]
     Interrupted { unfinished: usize },
     /// The plan itself cannot be run; a bug of the planner.
     #[error("the plan cannot be run: {message}")]

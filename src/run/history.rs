@@ -85,7 +85,7 @@ impl PastRun {
     }
 }
 
-/// All runs of the journals in a folder, the first one first. None where there is no folder.
+/// All runs of the journals in a directory, the first one first. None where there is no directory.
 pub fn list(folder: &Path) -> io::Result<Vec<PastRun>> {
     let mut runs = Vec::new();
     for (number, path) in chain::journals(folder)? {

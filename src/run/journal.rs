@@ -95,7 +95,7 @@ struct WaitingLine {
 }
 
 impl Journal {
-    /// Begins the journal of a new run of the site in this folder, under the next free number.
+    /// Begins the journal of a new run of the site in this directory, under the next free number.
     pub fn begin(site: &Path, command: impl Into<Invocation>, bundle: Option<String>) -> Result<Self, RunError> {
         let folder = site.join("journal");
         let failed = |source| RunError::Journal { path: folder.clone(), source };
@@ -118,7 +118,7 @@ impl Journal {
         Ok(journal)
     }
 
-    /// Where it lies.
+    /// Where it is.
     pub fn path(&self) -> &Path {
         &self.path
     }

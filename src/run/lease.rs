@@ -1,4 +1,4 @@
-//! The hosts that a run changes are its alone, whoever else has a copy of the site's folder.
+//! The hosts that a run changes are its alone, whoever else has a copy of the site's directory.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -167,7 +167,7 @@ pub async fn ask(
     let asked = hosts.into_iter().map(|(host, machine)| {
         let script = Script::calling(&text, PATIENCE);
         async move {
-            // Connecting anew counts too: the others are not to wait for a host that is down.
+            // Connecting again counts too: the others are not to wait for a host that is down.
             let output = tokio::time::timeout(PATIENCE, machine.run(&script)).await.ok()?.ok()?;
             Some((host, lease::parse(&output.stdout)?))
         }

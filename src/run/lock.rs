@@ -50,7 +50,7 @@ struct LockHolder {
     pid: u32,
     user: String,
     since: String,
-    /// Names the folder on hosts, beside the number of this very file: a copy of the folder has another file, and gets a name of
+    /// Names the directory on hosts, beside the number of this very file: a copy of the directory has another file, and gets a name of
     /// its own.
     #[serde(default)]
     id: String,
@@ -59,7 +59,7 @@ struct LockHolder {
 }
 
 impl SiteLock {
-    /// Takes the lock of the site in this folder, which is made where it is missing; `command` is shown to others who
+    /// Takes the lock of the site in this directory, which is made where it is missing; `command` is shown to others who
     /// want it meanwhile.
     pub fn take(site: &Path, command: Command) -> Result<Self, SiteLockError> {
         let path = site.join("lock");
@@ -85,7 +85,7 @@ impl SiteLock {
             id: before.map_or_else(|| format!("{:016x}{:016x}", random_word(), random_word()), |before| before.id),
             file: number,
         };
-        // Overwritten and then cut: whoever is killed in between leaves the folder its name.
+        // Overwritten and then cut: whoever is killed in between leaves the directory its name.
         let text = serde_json::to_string(&holder).map_err(|error| refuse(error.into()))? + "\n";
         file.rewind().map_err(refuse)?;
         file.write_all(text.as_bytes()).map_err(refuse)?;

@@ -28,11 +28,11 @@ const LATENCY: Duration = Duration::from_millis(20);
 struct Simulated {
     name: String,
     asked: Arc<AtomicU64>,
-    /// Processor time that playing hosts takes, in nanoseconds: elsewhere it would be the hosts' own.
+    /// CPU time that playing hosts takes, in nanoseconds: elsewhere it would be the hosts' own.
     played: Arc<AtomicU64>,
 }
 
-/// Processor time of this thread so far, in nanoseconds.
+/// CPU time of this thread so far, in nanoseconds.
 fn thread_time() -> u64 {
     let now = clock_gettime(ClockId::ThreadCPUTime);
     u64::try_from(now.tv_sec).unwrap() * 1_000_000_000 + u64::try_from(now.tv_nsec).unwrap()
@@ -102,7 +102,7 @@ impl ContentSource for EmptyContent {
     }
 }
 
-/// Processor time of this process so far, in seconds: fields 14 and 15 of its line in /proc, in hundredths (proc(5)).
+/// CPU time of this process so far, in seconds: fields 14 and 15 of its line in /proc, in hundredths (proc(5)).
 fn processor() -> f64 {
     let line = fs::read_to_string("/proc/self/stat").unwrap();
     let fields: Vec<&str> = line.rsplit(") ").next().unwrap().split(' ').collect();

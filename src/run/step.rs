@@ -15,11 +15,11 @@ use crate::host::part::script::{
 };
 use crate::host::{Machine, MachineError, Script, Step};
 
-/// How often a step is begun anew when the connection is lost under it.
+/// How often a step is begun again when the connection is lost under it.
 const ATTEMPTS: u32 = 3;
 
 impl Executor {
-    /// Makes a step hold, and tells which parts had to be changed. A lost connection is met by beginning anew, since
+    /// Makes a step hold, and tells which parts had to be changed. A lost connection is met by beginning again, since
     /// what was done by then is found done.
     pub(super) async fn hold(
         &self,

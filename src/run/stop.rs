@@ -50,7 +50,8 @@ impl StopSignal {
                     process::exit(INTERRUPTED);
                 }
                 events.emit(Event::Warning {
-                    message: "Stopping: running steps are being finished. Press Ctrl-C again to stop at once.".into(),
+                    message: "Stopping: running steps are being finished. Press Ctrl-C again to stop immediately."
+                        .into(),
                 });
             }
         });

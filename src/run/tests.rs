@@ -135,7 +135,7 @@ fn whole_plan(site: &Site) -> Plan {
         stage(
             "tools",
             &[],
-            // The two hosts share one folder for staging.
+            // The two hosts share one directory for staging.
             Order::OneByOne,
             vec![task("a", vec![site.tool("a", digest)]), task("b", vec![site.tool("b", digest)])],
         ),

@@ -27,7 +27,7 @@ impl From<StepFailure> for StepTrouble {
     }
 }
 
-/// A script that did not come to its end.
+/// A script that did not finish.
 pub(super) fn broken(machine: &dyn Machine, step: &Step, output: &ScriptOutput, reason: &str) -> StepTrouble {
     let mut failure = StepFailure::new(Some(machine.name()), &step.id, &step.title, reason);
     failure.status = Some(output.status);
@@ -51,8 +51,8 @@ pub(super) fn advise(mut failure: StepFailure) -> StepFailure {
                 .to_owned(),
         ),
         ("read-only file system", format!("Check the disks of {host}: a file system is mounted read-only.")),
-        ("its lease was broken", "Wait until the other run has ended, then run the same command again.".to_owned()),
-        ("another kk has been at work", format!("Wait until the other kk has ended, or check what runs on {host}.")),
+        ("its lease was broken", "Wait until the other run has finished, then run the same command again.".to_owned()),
+        ("another kk has been at work", format!("Wait until the other kk has finished, or check what runs on {host}.")),
     ];
     for (sign, hint) in advice {
         if said.contains(sign) && !failure.hints.contains(&hint) {

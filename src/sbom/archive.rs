@@ -67,14 +67,14 @@ pub fn walk(source: impl Read, visit: &mut dyn FnMut(&TarEntry, &mut dyn BufRead
             return Ok(());
         }
         check(&header)?;
-        let own = number(&header[124..136]).ok_or(shape("the size of an entry is no number"))?;
+        let own = number(&header[124..136]).ok_or(shape("the size of an entry is not a number"))?;
         let kind = header[156];
         if matches!(kind, b'L' | b'K' | b'x' | b'g') {
             extension(&mut source, kind, own, &mut said)?;
             continue;
         }
         let ExtendedHeader { path, link, size } = std::mem::take(&mut said);
-        // Links, folders and devices have no content, whatever size they name.
+        // Links, directories and devices have no content, whatever size they name.
         let size = if matches!(kind, b'1'..=b'6') { 0 } else { size.unwrap_or(own) };
         if kind == b'S' {
             holes(&mut source, &header)?;

@@ -1,6 +1,6 @@
 //! A bill of materials as CycloneDX 1.6 (ECMA-424), in JSON.
 //!
-//! Every thing is listed once; `dependencies` says what lies in what: the bundle holds components, images, charts and
+//! Every thing is listed once; `dependencies` says what is in what: the bundle holds components, images, charts and
 //! files, an image holds its platforms, a platform holds its operating system and its packages. There is no time and no
 //! chance in it: the same inventory and the same layers give the same bytes.
 
@@ -26,7 +26,7 @@ const BUNDLE: &str = "bundle";
 /// For each package type, only this many unread files of an image are named.
 const MOST_UNREAD: usize = 20;
 
-/// What lies in a bundle, and, where its layers were read, what lies in its images.
+/// What is in a bundle, and, where its layers were read, what is in its images.
 ///
 /// The entry at [`super::PATH`] is left out of account, so that a bill of materials is the same whether the inventory
 /// lists one already or not; and so are marks of absence: a delta bundle has that of the whole.
@@ -231,7 +231,7 @@ impl BillLists<'_> {
         }
     }
 
-    /// Adds a thing that lies in another. Of two under one reference the first is kept: they are the same.
+    /// Adds a thing that is in another. Of two under one reference the first is kept: they are the same.
     fn add(&mut self, holder: &str, reference: &str, mut value: Value) {
         if let Value::Object(fields) = &mut value {
             fields.insert("bom-ref".into(), reference.into());

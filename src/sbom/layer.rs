@@ -35,7 +35,7 @@ const NOTES: &str = "var/lib/dpkg/status.d";
 /// What a layer marks as removed begins with this (image specification, layer.md, "Whiteouts").
 const WHITEOUT: &str = ".wh.";
 
-/// In a folder that hides all that lower layers have in it.
+/// In a directory that hides all that lower layers have in it.
 const OPAQUE: &str = ".wh..wh..opq";
 
 /// What lies at a path that matters.
@@ -106,7 +106,7 @@ fn place(path: &str) -> Option<KnownPath> {
         .or_else(|| has(KnownPath::Node, scripts::is_node))
 }
 
-/// Whether a path that matters is this one, or lies below it.
+/// Whether a path that matters is this one, or is below it.
 fn matters_below(path: &str) -> bool {
     let below = |own: &str| own == path || own.strip_prefix(path).is_some_and(|rest| rest.starts_with('/'));
     PLACES.iter().any(|(own, _)| below(own)) || below(NOTES) || place(path).is_some()
@@ -138,7 +138,7 @@ pub struct LayerScan {
     pub revision: u32,
     /// Paths at and below which nothing of lower layers is left.
     pub hidden: BTreeSet<String>,
-    /// Folders in which nothing of lower layers is left.
+    /// Directories in which nothing of lower layers is left.
     pub emptied: BTreeSet<String>,
     /// By path.
     pub found: BTreeMap<String, LayerFile>,
@@ -343,7 +343,7 @@ impl Gathering {
     fn grow(&mut self, by: usize) {
         self.weight += by;
         if self.weight > HEAVIEST {
-            self.scan.unread = Some(format!("it tells of more than {HEAVIEST} packages and files of theirs"));
+            self.scan.unread = Some(format!("it lists more than {HEAVIEST} packages and files"));
         }
     }
 }

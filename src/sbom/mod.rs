@@ -35,7 +35,7 @@ pub use layer::LayerScan;
 pub use package::{Family, Package};
 pub use scan::{MissingContent, Scanner, Scans};
 
-/// Where the bill of materials lies in a bundle.
+/// Where the bill of materials is in a bundle.
 pub const PATH: &str = "sbom.cdx.json";
 
 /// How much a bill of materials tells.

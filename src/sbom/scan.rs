@@ -46,7 +46,7 @@ impl MissingContent {
     }
 }
 
-/// Whether it is known what a layer says, by what an earlier scan kept in this folder.
+/// Whether it is known what a layer says, by what an earlier scan kept in this directory.
 pub fn is_kept(folder: &Path, layer: &Digest) -> bool {
     note(folder, layer).is_file()
 }

@@ -1,4 +1,4 @@
-//! Work on many things on every processor.
+//! Work on many things on every CPU.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};

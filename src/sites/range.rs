@@ -42,7 +42,7 @@ pub struct Limit {
 pub enum VersionRangeError {
     #[error("{0:?} has no version behind its sign")]
     NoVersion(String),
-    #[error("{0:?} is no range: write a version, or limits such as >=2.0,<2.15")]
+    #[error("invalid range {0:?}: write a version, or limits such as >=2.0,<2.15")]
     Malformed(String),
 }
 

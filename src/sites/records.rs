@@ -1,4 +1,4 @@
-//! The folder with `sites/` and `releases/`: what lies in it, and what is added. Others may have written there (a pull request):
+//! The directory with `sites/` and `releases/`: what is in it, and what is added. Others may have written there (a pull request):
 //! links are not followed, and files are read within limits.
 
 use std::fs;
@@ -44,7 +44,7 @@ pub enum RecordsError {
     Json { path: PathBuf, source: serde_json::Error },
     #[error("{} contains no key that can be trusted", path.display())]
     Key { path: PathBuf, source: trust::KeyListError },
-    #[error("{} is no receipt", path.display())]
+    #[error("{} is not a receipt", path.display())]
     Receipt { path: PathBuf, source: receipt::ReceiptError },
 }
 
@@ -63,12 +63,12 @@ pub struct Read<T> {
 }
 
 impl Records {
-    /// The records in this folder, whether anything is there or not.
+    /// The records in this directory, whether anything is there or not.
     pub fn at(root: impl Into<PathBuf>) -> Self {
         Self { root: root.into() }
     }
 
-    /// Whether a folder has records: both of its folders must be there.
+    /// Whether a directory has records: both of its directories must be there.
     pub fn are_in(root: &Path) -> bool {
         root.join(SITES).is_dir() && root.join(RELEASES).is_dir()
     }
@@ -77,12 +77,12 @@ impl Records {
         &self.root
     }
 
-    /// The folder of a site, whether it is there or not.
+    /// The directory of a site, whether it is there or not.
     pub fn site_folder(&self, name: &str) -> PathBuf {
         self.root.join(SITES).join(name)
     }
 
-    /// Makes the two folders by which records are known.
+    /// Makes the two directories by which records are known.
     pub fn begin(&self) -> Result<(), RecordsError> {
         [SITES, RELEASES].into_iter().try_for_each(|name| make_folder(&self.root.join(name)))
     }
@@ -117,7 +117,7 @@ impl Records {
         Some(self.root.join(ADVISORIES)).filter(|path| path.symlink_metadata().is_ok())
     }
 
-    /// Keeps a release, and says whether it is new. One that is there already keeps its folder and its date.
+    /// Keeps a release, and says whether it is new. One that is there already keeps its directory and its date.
     pub fn keep_release(
         &self,
         note: &ReleaseNote,
@@ -147,7 +147,7 @@ impl Records {
         Ok((release, is_new))
     }
 
-    /// Adds a file to a folder of a site, if it is not there yet; says where it lies, and whether it is new.
+    /// Adds a file to a directory of a site, if it is not there yet; says where it is, and whether it is new.
     pub fn file(
         &self,
         site: &SiteRecord,
@@ -281,7 +281,7 @@ fn read_release(folder: PathBuf) -> Result<ReleaseRecord, RecordsError> {
     Ok(ReleaseRecord { label, note, folder })
 }
 
-/// The folders in a folder, by name. Those of Git and of editors begin with a dot.
+/// The directories in a directory, by name. Those of Git and of editors begin with a dot.
 fn folders(parent: &Path) -> Result<Vec<PathBuf>, RecordsError> {
     entries(parent, |entry| Ok(entry.file_type()?.is_dir()))
 }
@@ -309,7 +309,7 @@ fn entries(parent: &Path, wanted: impl Fn(&fs::DirEntry) -> io::Result<bool>) ->
     Ok(found)
 }
 
-/// Makes a folder in the records, which must not lead elsewhere.
+/// Makes a directory in the records, which must not lead elsewhere.
 fn make_folder(path: &Path) -> Result<(), RecordsError> {
     if path.symlink_metadata().is_ok_and(|found| found.is_symlink()) {
         return Err(RecordsError::Link { path: path.to_owned() });

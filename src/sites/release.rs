@@ -1,4 +1,4 @@
-//! A release that was exported: its folder below `releases/`.
+//! A release that was exported: its directory below `releases/`.
 
 use std::path::PathBuf;
 
@@ -36,10 +36,10 @@ pub struct ReleaseNote {
     pub digest: Digest,
 }
 
-/// A release and its folder.
+/// A release and its directory.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReleaseRecord {
-    /// The name of the folder.
+    /// The name of the directory.
     pub label: String,
     pub note: ReleaseNote,
     pub folder: PathBuf,
@@ -61,7 +61,7 @@ impl ReleaseNote {
         [self.name.as_str()].into_iter().chain(self.application.as_deref().filter(|name| *name != self.name))
     }
 
-    /// The name of its folder: plain letters, whatever the manifest says.
+    /// The name of its directory: plain letters, whatever the manifest says.
     pub fn label(&self) -> String {
         let plain = |letter: char| letter.is_ascii_alphanumeric() || "-_.+".contains(letter);
         let text = format!("{}-{}", self.name, self.version);

@@ -1,4 +1,4 @@
-//! A site: its folder below `sites/`.
+//! A site: its directory below `sites/`.
 
 use std::path::PathBuf;
 use std::sync::OnceLock;
@@ -15,7 +15,7 @@ use crate::trust::receipt::SignedReceipt;
 
 /// What people write of it; may be missing.
 pub const FILE: &str = "site.yaml";
-/// Its keys, one a line: a site that was made anew has another one.
+/// Its keys, one a line: a site that was recreated has another one.
 pub const KEY: &str = "receipt-key.pub";
 /// Its receipts, one a file.
 pub const RECEIPTS: &str = "receipts";
@@ -45,11 +45,11 @@ impl Default for SiteFile {
 /// A site and all that it has signed.
 #[derive(Clone, Debug)]
 pub struct SiteRecord {
-    /// The name of the folder.
+    /// The name of the directory.
     pub name: String,
     pub file: SiteFile,
     pub keys: Vec<PublicKey>,
-    /// As they lie there, whoever signed them: see [`SiteRecord::signed`].
+    /// As they are there, whoever signed them: see [`SiteRecord::signed`].
     pub receipts: Vec<Filed>,
     /// Its files that cannot be used.
     pub invalid: Vec<Doubt>,
@@ -105,7 +105,7 @@ impl SiteRecord {
     }
 }
 
-/// Whether a name can be that of a site's folder.
+/// Whether a name can be that of a site's directory.
 pub fn is_name(name: &str) -> bool {
     let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte);
     (1..=100).contains(&name.len()) && name.bytes().all(plain) && !name.starts_with(['.', '-'])

@@ -24,7 +24,7 @@ pub struct SignatureFile {
 pub enum SignatureFileError {
     #[error("it is not a text")]
     NotText,
-    #[error("it does not begin with a signature and go on with endorsements")]
+    #[error("it is not a signature followed by endorsements")]
     Layout,
     #[error("the signature is refused: {0}")]
     Signature(#[from] SignatureError),

@@ -52,7 +52,7 @@ impl TermLike for Drawn {
     }
 
     /// indicatif fills each line with blanks up to the edge, where a terminal goes on in the next row by itself. All lines would
-    /// be one to the terminal, which breaks it anew when the window changes. So a line end takes the place of the blanks.
+    /// be one to the terminal, which breaks it again when the window changes. So a line end takes the place of the blanks.
     fn write_str(&self, text: &str) -> Result<()> {
         self.add(if text.trim().is_empty() { "\n" } else { text })
     }

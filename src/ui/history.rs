@@ -79,7 +79,7 @@ pub fn history_check(check: &JournalCheck) -> String {
     let head = head.map_or_else(|| "-".to_owned(), |head| head.to_string());
     let checked = runs.saturating_sub(without_digests.len());
     if faults.is_empty() && checked > 0 {
-        text.push(say!("runs that are as they were written: {checked}", "未被修改的执行记录：{checked} 次"));
+        text.push(say!("runs verified as unmodified: {checked}", "未被修改的执行记录：{checked} 次"));
     }
     text.push(say!("last line  {head}", "末行摘要  {head}"));
     text.join("\n")

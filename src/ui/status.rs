@@ -1,4 +1,4 @@
-//! How a cluster is: first what is not healthy, then a line for each concern, or every line of each.
+//! How a cluster is: first what is not healthy, then a line for each component, or every line of each.
 
 use super::table;
 use crate::language::{message, word};

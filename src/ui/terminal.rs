@@ -13,7 +13,7 @@ use crate::event::{Event, Sink};
 use crate::language::catalogue;
 use crate::{printable, say};
 
-/// How often the live lines are drawn anew.
+/// How often the live lines are drawn again.
 const TICK: Duration = Duration::from_millis(100);
 /// A phase gets a live line of its own after this time, where nothing else is shown.
 const SLOW: Duration = Duration::from_secs(1);
@@ -39,7 +39,7 @@ pub fn start(style: Style) -> Arc<Terminal<Stderr>> {
     terminal
 }
 
-/// Wipes the live lines for good: the command is done.
+/// Wipes the live lines permanently: the command is done.
 pub fn close() {
     if let Some(terminal) = shown() {
         terminal.end();
@@ -119,7 +119,7 @@ impl<W: Write> Terminal<W> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Draws the live lines anew; false when there will be none any more.
+    /// Draws the live lines again; false when there will be none any more.
     fn tick(&self, now: Instant) -> bool {
         let mut state = self.state();
         state.draw("", now, (self.size)());

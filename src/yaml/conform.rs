@@ -235,7 +235,7 @@ impl<'s> SchemaReader<'s> {
 
     fn integer(&mut self, at: Position, scalar: &Scalar, schema: &Schema<'s>, path: &YamlPath) -> Option<Value> {
         let Some(number) = scalar::integer(&scalar.text) else {
-            let message = format!("{path} must be a whole number, not {}", quoted(scalar));
+            let message = format!("{path} must be an integer, not {}", quoted(scalar));
             let hint = schema.get("x-hint").and_then(Value::as_str).map(str::to_owned);
             self.problem(at, Problem { hint, ..Problem::new(path.clone(), message) });
             return None;

@@ -355,7 +355,7 @@ fn position(marker: &Marker) -> Position {
 fn syntax(error: &ScanError, lines: &[&str]) -> YamlFault {
     let at = position(error.marker());
     match error.kind() {
-        ErrorKind::UnknownAnchor => YamlFault::new(at, "this alias names no anchor above it").unquoted('*'),
+        ErrorKind::UnknownAnchor => YamlFault::new(at, "this alias refers to an undefined anchor").unquoted('*'),
         ErrorKind::TabNotAllowed | ErrorKind::TabInBlockIndentation => {
             YamlFault::new(at, "YAML allows no tab here").hint("indent with spaces")
         }
@@ -366,10 +366,8 @@ fn syntax(error: &ScanError, lines: &[&str]) -> YamlFault {
         ErrorKind::UnknownQuotedScalarEscape
         | ErrorKind::InvalidQuotedScalarHexEscape
         | ErrorKind::InvalidLowSurrogateHexEscape
-        | ErrorKind::InvalidUnicodeEscape => {
-            YamlFault::new(at, "\\ in double quotes begins a code, and this one does not exist")
-                .hint("use single quotes, in which \\ is a letter like others")
-        }
+        | ErrorKind::InvalidUnicodeEscape => YamlFault::new(at, "invalid escape sequence after \\ in double quotes")
+            .hint("use single quotes, in which \\ is a letter like others"),
         ErrorKind::MappingValueNotAllowed => {
             YamlFault::new(at, "the value has a second colon").hint("text with \": \" in it needs quotes around it")
         }

@@ -1,4 +1,4 @@
-//! Signs that are not what they look like: spaces and quotes of a word processor, full-width signs of a Chinese keyboard, characters that
+//! Signs that are not what they look like: spaces and quotes of a word CPU, full-width signs of a Chinese keyboard, characters that
 //! nobody sees. They come with text that was copied from a page or a chat.
 
 use std::ops::RangeInclusive;
@@ -28,11 +28,15 @@ impl ForeignSign {
                 "remove this line".to_owned(),
             ),
             _ if sign.is_whitespace() => (
-                format!("{} (U+{:04X}) stands where YAML wants ordinary spaces", name_of_space(sign), u32::from(sign)),
+                format!(
+                    "unexpected {} (U+{:04X}): YAML needs ordinary spaces here",
+                    name_of_space(sign),
+                    u32::from(sign)
+                ),
                 "replace it with spaces".to_owned(),
             ),
             _ if is_space(sign) => {
-                (format!("an invisible character (U+{:04X}) stands here", u32::from(sign)), "remove it".to_owned())
+                (format!("unexpected invisible character (U+{:04X})", u32::from(sign)), "remove it".to_owned())
             }
             _ if QUOTES.contains(sign) => (format!("{sign} is not a quote of YAML"), "write \" instead".to_owned()),
             '：' => (format!("{sign} is a full-width colon"), "write : and a space".to_owned()),

@@ -1,4 +1,4 @@
-//! `kk` as a command, in a folder and with a cache of the test's own.
+//! `kk` as a command, in a directory and with a cache of the test's own.
 
 use std::process::{Command, Output};
 

@@ -26,7 +26,7 @@ impl Sshd {
         Self::start_in(folder, "host_ed25519", settings)
     }
 
-    /// Starts sshd with this host key of the folder.
+    /// Starts sshd with this host key of the directory.
     pub fn start_in(folder: tempfile::TempDir, host_key: &str, settings: &str) -> Self {
         if running_as_root() {
             std::fs::create_dir_all("/run/sshd").unwrap();
@@ -97,7 +97,7 @@ impl Sshd {
         }
     }
 
-    /// Known hosts that learn, kept in the folder.
+    /// Known hosts that learn, kept in the directory.
     pub fn known_hosts(&self, policy: HostKeyPolicy) -> Arc<KnownHosts> {
         Arc::new(KnownHosts::new(Vec::new(), self.folder.path().join("site/known_hosts"), policy))
     }

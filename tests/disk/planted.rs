@@ -1,4 +1,4 @@
-//! Others can write to the folder that an output lies in, and know how kk calls its temporary files.
+//! Others can write to the directory that an output is in, and know how kk calls its temporary files.
 
 use std::fs;
 use std::os::unix::fs::symlink;
@@ -104,7 +104,7 @@ fn an_output_that_is_no_plain_file_is_refused_with_a_sentence() {
     for command in commands {
         for (output, sentence) in [
             ("fifo.tar", "fifo.tar is a FIFO, but kk writes only plain files"),
-            ("folder.tar", "folder.tar is a folder, but kk writes only plain files"),
+            ("folder.tar", "folder.tar is a directory, but kk writes only plain files"),
             ("/dev/null", "/dev/null is a device, but kk writes only plain files"),
         ] {
             // The name of a bundle tells its form, which is looked at first.

@@ -23,7 +23,7 @@ const COMMANDS: [&str; 12] = [
     "kk support-bundle -f cluster.yaml -o support.tar.gz",
 ];
 
-/// Made here, and nobody else's to read. A site's folder is, with all that lies in it.
+/// Made here, and nobody else's to read. A site's directory is, with all that is in it.
 const SECRET: [&str; 4] = ["old", "new", "config.yaml", "support.tar.gz"];
 
 fn all(folder: &Path, found: &mut BTreeSet<PathBuf>) {
@@ -50,7 +50,7 @@ fn modes_are_right_under_every_umask() {
         for path in after.difference(&before) {
             let metadata = path.symlink_metadata().unwrap();
             let name = path.strip_prefix(world.path("")).unwrap();
-            // The folder around a site's store guards what lies in it; a lock names who holds it.
+            // The directory around a site's store guards what is in it; a lock names who holds it.
             let site = name.starts_with(".kk") && !name.starts_with(".kk/east-1/store");
             let private = site || name.ends_with("store/lock") || SECRET.iter().any(|secret| name == Path::new(secret));
             let mode = metadata.permissions().mode() & 0o7777;
@@ -60,6 +60,6 @@ fn modes_are_right_under_every_umask() {
             assert_eq!(format!("{mode:04o}"), format!("{wanted:04o}"), "{} under umask {umask:03o}", name.display());
             seen += 1;
         }
-        assert!(seen > 40, "only {seen} files and folders were made");
+        assert!(seen > 40, "only {seen} files and directories were made");
     }
 }

@@ -1,4 +1,4 @@
-//! A folder in which commands are run, none of them for longer than a minute.
+//! A directory in which commands are run, none of them for longer than a minute.
 
 use std::fs;
 use std::io::Read;

@@ -51,7 +51,7 @@ fn in_chinese(line: &str) -> Option<String> {
 #[test]
 fn english_output_is_found() {
     assert!(in_chinese("HOST   WHAT    STATE     DETAIL").is_some());
-    assert!(in_chinese("node1  -  healthy  123 files, folders, links and units are unchanged").is_some());
+    assert!(in_chinese("node1  -  healthy  123 files, directories, links and units are unchanged").is_some());
     assert!(in_chinese("Connect to 5 hosts: done in 0.6 s").is_some());
     for line in [
         "NAME    STATUS   ROLES           AGE   VERSION",

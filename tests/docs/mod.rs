@@ -1,7 +1,7 @@
 //! The documentation agrees with the code.
 //!
 //! - [`reference`]: the pages of `docs/reference/` are made from the code; `KK_WRITE_DOCS=1 cargo test --test all docs::`
-//!   writes them anew.
+//!   writes them again.
 //! - [`commands`]: every command that a page shows is one that exists, and is run somewhere.
 //! - [`support`]: the support page claims what [`results`] of end-to-end cases show, and no more.
 //! - [`samples`]: every file that a page shows loads.

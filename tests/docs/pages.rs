@@ -1,4 +1,4 @@
-//! The pages: those in the root folder and everything below docs/.
+//! The pages: those in the root directory and everything below docs/.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -19,7 +19,7 @@ pub struct Block {
     pub text: String,
 }
 
-/// The folder of the checkout.
+/// The directory of the checkout.
 pub fn checkout() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }

@@ -110,7 +110,7 @@ async fn a_login_is_used_and_never_carried() {
     let world = World::with_login().await;
     let (code, stderr) = failure(world.export(&["-o", "one.tar"]));
     assert_eq!(code, 6);
-    assert!(stderr.contains("needs a login"), "{stderr}");
+    assert!(stderr.contains("requires credentials"), "{stderr}");
 
     let host = format!("127.0.0.1:{}", world.registry.port);
     let auths = format!("  registry: {{auths: {{'{host}': {{username: {USER}, password: {PASSWORD}}}}}}}\n");

@@ -172,7 +172,7 @@ async fn kk_is_carried_and_locked_as_any_component() {
     let both = ["-o", "one.tar", "--kk", "amd64=amd", "--kk", "arm64=arm", "--yes"];
     let exported = world.export(&both);
     let stderr = String::from_utf8_lossy(&exported.stderr).into_owned();
-    assert!(stderr.contains("arm is packed as kk for arm64, and is no Linux program for arm64"), "{stderr}");
+    assert!(stderr.contains("arm is packed as kk for arm64, but is not a Linux binary for arm64"), "{stderr}");
     success(exported);
     let seen = inventory(&world, "one.tar");
     assert_eq!(

@@ -98,7 +98,7 @@ async fn files_that_cannot_be_carried_are_named_before_anything_is_fetched() {
     insta::assert_snapshot!(stderr, @"
     ==> Export one.tar
     error: the manifest has entries that cannot be exported
-      data.gz: data.gz cannot be packed: it is a folder and not a plain file
+      data.gz: data.gz cannot be packed: it is a directory and not a plain file
       packages of ubuntu 22.04 for amd64: local.iso cannot be packed: it is a FIFO and not a plain file
       chart web 2.0.0: web is not this chart: it is web 1.0.0
     ");

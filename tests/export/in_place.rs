@@ -15,7 +15,7 @@ fn names(world: &World, file: &str) -> u64 {
     fs::metadata(world.path(file)).unwrap().nlink()
 }
 
-/// An export whose output `one.tar` and whose cache are in this folder.
+/// An export whose output `one.tar` and whose cache are in this directory.
 fn export_into(world: &World, folder: &Path) -> Command {
     let mut export = world.kk(&["artifact", "export", "-m", "manifest.yaml", "-o"]);
     export.arg(folder.join("one.tar")).env("KK_CACHE", folder.join("cache"));

@@ -157,7 +157,7 @@ async fn killed_while_it_packs_it_fetches_nothing_again() {
             running.kill().unwrap();
             running.wait().unwrap();
             if world.path(name).exists() {
-                // It was too fast to be killed, and begins anew.
+                // It was too fast to be killed, and begins again.
                 fs::remove_file(world.path(name)).unwrap();
                 fetched = false;
             } else if !fetched {

@@ -164,7 +164,7 @@ fn components<'a>(document: &'a Value, field: &str, start: &str) -> Vec<&'a Valu
     all.iter().filter(|one| one[field].as_str().is_some_and(|text| text.starts_with(start))).collect()
 }
 
-/// The names of packages that lie in an image.
+/// The names of packages that are in an image.
 fn packages_of(document: &Value, image: &str) -> BTreeSet<String> {
     let held = |reference: &str| {
         let dependencies = document["dependencies"].as_array().unwrap();

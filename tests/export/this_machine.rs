@@ -25,10 +25,10 @@ async fn a_cluster_on_this_machine_is_prepared() {
 
     // Whoever has a cluster file for other hosts has forgotten to name it.
     let (code, told) = failure(mine.kk(&create));
-    assert!(code == 2 && told.contains("this folder has cluster.yaml"), "{code} {told}");
+    assert!(code == 2 && told.contains("this directory has cluster.yaml"), "{code} {told}");
     fs::rename(&file, mine.world.path("prod.yaml")).unwrap();
     let (code, told) = failure(mine.kk(&create));
-    assert!(code == 2 && told.contains("this folder has prod.yaml"), "{code} {told}");
+    assert!(code == 2 && told.contains("this directory has prod.yaml"), "{code} {told}");
     fs::remove_file(mine.world.path("prod.yaml")).unwrap();
 
     // The checks stop it where this machine cannot become a node, and else the question that nobody answers.

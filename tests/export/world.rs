@@ -1,4 +1,4 @@
-//! A connected world of two components and two images, and a folder to export from.
+//! A connected world of two components and two images, and a directory to export from.
 
 use std::fs;
 use std::io::{self, Read};
@@ -84,7 +84,7 @@ impl World {
         fs::read(self.path(name)).unwrap()
     }
 
-    /// `kk` with these arguments, in the folder, with a cache there and the world as its mirror.
+    /// `kk` with these arguments, in the directory, with a cache there and the world as its mirror.
     pub fn kk(&self, arguments: &[&str]) -> Command {
         let mut command = Command::new(env!("CARGO_BIN_EXE_kk"));
         let mirrors = format!("*={} registry.test=http://127.0.0.1:{}", self.files.base(), self.registry.port);

@@ -16,7 +16,7 @@ use super::plans::{Kept, all_steps, questions};
 ///   called in each script.
 /// - SC2015: `a && b || c` is meant as it is read, from left to right.
 /// - SC2043: a loop over a list that may have one item.
-/// - SC2174: `mkdir -p -m` is for the last folder alone, and those above are there.
+/// - SC2174: `mkdir -p -m` is for the last directory alone, and those above are there.
 const PASSED_OVER: &str = "SC2016,SC2154,SC2034,SC2317,SC2015,SC2043,SC2174";
 
 /// Each text once, by what it is for.
@@ -53,7 +53,7 @@ fn every_script_for_hosts_passes_shellcheck() {
     for (number, text) in scripts.keys().enumerate() {
         fs::write(folder.path().join(format!("{number}.sh")), text).unwrap();
     }
-    // Several at once: shellcheck uses one processor.
+    // Several at once: shellcheck uses one CPU.
     let all = format!(
         "ls | xargs -P 2 -n 40 shellcheck --norc -s sh -f gcc -S info -e {PASSED_OVER} | sort -t: -k1,1n -k2,2n; test -x \"$(command -v shellcheck)\""
     );

@@ -30,7 +30,7 @@ use kk::digest::{Digest, Hasher};
 use kk::event::silent;
 use tempfile::TempDir;
 
-/// Exit code, standard output and standard error of `kk` with these arguments in this folder, which may have as many MiB
+/// Exit code, standard output and standard error of `kk` with these arguments in this directory, which may have as many MiB
 /// of memory.
 fn kk(folder: &TempDir, arguments: &str, mebibytes: u64) -> (i32, String, String) {
     let script = format!("ulimit -d {}; exec \"$0\" {arguments}", mebibytes << 10);
@@ -191,7 +191,7 @@ fn layers_that_are_made_to_exhaust_say_so_in_the_bill_of_materials() {
     for said in [
         "it is not a tar: an extended header is too large",
         "var/lib/dpkg/status: it lists more than 50000 packages",
-        "it tells of more than 60000 packages and files of theirs",
+        "it lists more than 60000 packages and files",
         "it is not a tar: it ends in the middle of an entry",
     ] {
         assert!(bill.contains(said), "{said}: {}", &bill[..bill.len().min(5000)]);

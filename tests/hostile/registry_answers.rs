@@ -74,7 +74,7 @@ fn answer(mut stream: TcpStream, text: &str, port: u16) -> std::io::Result<()> {
     Ok(())
 }
 
-/// The names of all files and folders below this one.
+/// The names of all files and directories below this one.
 fn names(folder: &Path) -> Vec<String> {
     let mut names = Vec::new();
     for entry in fs::read_dir(folder).unwrap().map(Result::unwrap) {

@@ -69,7 +69,7 @@ impl Drop for Proxy {
     }
 }
 
-/// containerd's file for a registry whose images lie in the private one, below its name.
+/// containerd's file for a registry whose images are in the private one, below its name.
 fn mirrored(folder: &Path, registry: &str, server: &Server) {
     let login = BASE64.encode(format!("{USER}:{PASSWORD}"));
     let text = format!(

@@ -264,7 +264,7 @@ async fn proxies_count_on_the_connected_side_only() {
     let elsewhere = RegistryAccess { host: "registry.example:5000".into(), ..connected };
     let error = RegistryClient::new(&elsewhere).unwrap().login().await.unwrap_err();
     assert!(matches!(error, RegistryError::Connect { .. }), "{error}");
-    assert!(error.to_string().contains("by way of the proxy 127.0.0.1:1"), "{error}");
+    assert!(error.to_string().contains("through the proxy 127.0.0.1:1"), "{error}");
 }
 
 #[tokio::test]

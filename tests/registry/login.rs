@@ -24,7 +24,7 @@ async fn a_wrong_password_is_tried_once_and_named() {
     insta::assert_snapshot!(text(&error, &server), @"registry 127.0.0.1:PORT refuses the user name and password (logging in)");
 
     let error = RegistryClient::new(&server.access()).unwrap().login().await.unwrap_err();
-    insta::assert_snapshot!(text(&error, &server), @"registry 127.0.0.1:PORT needs a login (logging in): UNAUTHORIZED: authentication required");
+    insta::assert_snapshot!(text(&error, &server), @"registry 127.0.0.1:PORT requires credentials (logging in): UNAUTHORIZED: authentication required");
 }
 
 #[tokio::test]

@@ -1,5 +1,5 @@
 //! The account that nodes hold pulls and does nothing else: the registry and its service for nodes, as their templates set
-//! them up, over one folder of images.
+//! them up, over one directory of images.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -51,7 +51,7 @@ impl Registry {
         registry
     }
 
-    /// Starts a service with what kk would write on the host, but for the folder.
+    /// Starts a service with what kk would write on the host, but for the directory.
     fn serve(&mut self, template: &str, accounts: &str, port: u16, (name, password): (&str, &str)) {
         let root = self.folder.path();
         let hash = bcrypt::hash(password, 4).unwrap();

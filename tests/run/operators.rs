@@ -1,4 +1,4 @@
-//! Two operators with copies of one site's folder, and one host.
+//! Two operators with copies of one site's directory, and one host.
 
 use std::collections::BTreeMap;
 use std::path::Path;

@@ -1,4 +1,4 @@
-//! Files from host to host: two sessions to one sshd, whose folders are kept apart, play two hosts.
+//! Files from host to host: two sessions to one sshd, whose directories are kept apart, play two hosts.
 
 use std::collections::BTreeMap;
 use std::io::{self, Read, Write};
@@ -26,7 +26,7 @@ use crate::common::sshd::{self, Sshd};
 /// Large enough to be worth a peer.
 const SIZE: u64 = (9 << 20) + 5;
 
-/// Stands in paths where each host has its own folder.
+/// Stands in paths where each host has its own directory.
 const OWN: &str = "KK-OWN-FOLDER";
 
 fn bytes(seed: u64) -> Vec<u8> {
@@ -77,7 +77,7 @@ enum Flaw {
     Away,
 }
 
-/// A host with a folder of its own on this machine.
+/// A host with a directory of its own on this machine.
 struct Apart {
     session: Session,
     name: String,
@@ -217,7 +217,7 @@ impl Site {
     }
 }
 
-/// What is left of the peers' folder; the servers' sessions end a moment after the run.
+/// What is left of the peers' directory; the servers' sessions end a moment after the run.
 fn left(folder: &Path) -> Vec<PathBuf> {
     let begun = Instant::now();
     loop {

@@ -45,7 +45,7 @@ fn the_guides_images_are_pushed() {
     let world = world();
     let server = Server::plain();
     let registry = format!("127.0.0.1:{}", server.port);
-    // The flag stands behind the folder.
+    // The flag stands behind the directory.
     let mirror = format!("{registry}/mirror --plain-http");
     let to = [("registry.example.org/mirror", mirror.as_str())];
     let dry = world

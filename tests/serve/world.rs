@@ -1,4 +1,4 @@
-//! A bundle of tiny images in a folder.
+//! A bundle of tiny images in a directory.
 
 use std::io::{self, Cursor, Read};
 use std::path::PathBuf;
@@ -105,7 +105,7 @@ impl World {
         Blob { digest, size: measured.size, blake3: measured.blake3, media_type, absent: false }
     }
 
-    /// `kk artifact images …` with these arguments, in the folder.
+    /// `kk artifact images …` with these arguments, in the directory.
     pub fn images(&self, arguments: &[&str]) -> Output {
         Command::new(env!("CARGO_BIN_EXE_kk"))
             .args(["artifact", "images"])

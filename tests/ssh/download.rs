@@ -26,7 +26,7 @@ impl Write for Taken {
 
 #[tokio::test]
 async fn a_file_comes_whole_with_its_digest() {
-    // Keys are exchanged anew while the file is on its way.
+    // Keys are exchanged again while the file is on its way.
     let sshd = Sshd::start("RekeyLimit 1M");
     let session = sshd.session().await;
     let folder = tempfile::tempdir().unwrap();

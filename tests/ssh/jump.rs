@@ -17,7 +17,7 @@ pub fn keyed(sshd: &Sshd, name: &str) -> SshTarget {
     SshTarget { name: name.into(), private_key_path: Some(key), ..sshd.target(&user()) }
 }
 
-/// Known hosts of the target's folder, for all hops.
+/// Known hosts of the target's directory, for all hops.
 fn learning(sshd: &Sshd) -> Arc<KnownHosts> {
     sshd.known_hosts(HostKeyPolicy::AcceptNew)
 }
@@ -56,7 +56,7 @@ async fn one_connection_serves_all_hosts_behind_a_jump_host() {
     assert_eq!(learned.lines().count(), 2);
     there_and_back(&sessions[0], inside.folder.path()).await;
 
-    // Keys are exchanged anew on both legs while bytes flow.
+    // Keys are exchanged again on both legs while bytes flow.
     let (bastion, inside) = (Sshd::start("RekeyLimit 1M"), Sshd::start("RekeyLimit 2M"));
     let target = SshTarget { via: vec![keyed(&bastion, "bastion")], ..keyed(&inside, "node1") };
     let session = Session::connect(&target, &learning(&inside), &SshOptions::default()).await.unwrap();

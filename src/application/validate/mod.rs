@@ -27,7 +27,7 @@ pub fn validate(file: &ApplicationFile) -> Vec<Problem> {
     header(&file.api_version, &file.metadata.name, &mut problems);
     object_name(YamlPath::of("metadata.name"), &file.metadata.name, LONGEST, &mut problems);
     if spec.version.is_empty() || !names::is_label_value(&spec.version) {
-        let message = format!("{:?} is not a version", spec.version);
+        let message = format!("invalid version {:?}", spec.version);
         problems.push(Problem::new(all.key("version"), message).hint("write one such as 2026.12.0"));
     }
     for (index, arch) in spec.arches.iter().enumerate() {
@@ -36,11 +36,11 @@ pub fn validate(file: &ApplicationFile) -> Vec<Problem> {
     let wanted = &spec.needs.kubernetes;
     if !wanted.is_empty() && semver::VersionReq::parse(wanted).is_err() {
         let path = all.key("needs").key("kubernetes");
-        problems.push(Problem::new(path, format!("{wanted:?} names no versions")).hint("write them as \">=1.33\""));
+        problems.push(Problem::new(path, format!("invalid version range {wanted:?}")).hint("write them as \">=1.33\""));
     }
     for (key, program, version) in [("helm", "Helm", &spec.helm), ("kubectl", "kubectl", &spec.kubectl)] {
         if !version.is_empty() && !names::is_label_value(version) {
-            problems.add(all.key(key), format!("{version:?} cannot be a version of {program}"));
+            problems.add(all.key(key), format!("invalid {program} version {version:?}"));
         }
     }
     settings(spec, &mut problems);
@@ -77,7 +77,7 @@ pub fn validate(file: &ApplicationFile) -> Vec<Problem> {
 fn object_name(path: YamlPath, name: &str, longest: usize, problems: &mut Problems) {
     if name.contains('.') || !names::is_dns_name(name) || name.len() > longest {
         let hint = format!("lower-case letters, digits and \"-\", at most {longest} of them");
-        problems.push(Problem::new(path, format!("{name:?} cannot be a name here")).hint(hint));
+        problems.push(Problem::new(path, format!("invalid name {name:?}")).hint(hint));
     }
 }
 
@@ -96,8 +96,7 @@ fn settings(spec: &ApplicationSpec, problems: &mut Problems) {
         let path = YamlPath::of("spec.settings").index(index);
         if !fill::is_name(&setting.name) {
             let hint = "letters, digits and \"_\", a letter first";
-            problems
-                .push(Problem::new(path.key("name"), format!("{:?} cannot be a name here", setting.name)).hint(hint));
+            problems.push(Problem::new(path.key("name"), format!("invalid name {:?}", setting.name)).hint(hint));
         } else if seen.contains(&setting.name.as_str()) {
             problems.add(path.key("name"), format!("another setting has the name {:?}", setting.name));
         }
@@ -117,7 +116,7 @@ fn settings(spec: &ApplicationSpec, problems: &mut Problems) {
         } else if let Some(reason) = default_of(setting).and_then(|text| unfit(setting, &text)) {
             problems.add(path.key("default"), format!("the default of {} {reason}", setting.name));
         } else if let Some(reason) = unfit(setting, &setting.example).filter(|_| !setting.example.is_empty()) {
-            problems.add(path.key("example"), format!("the answer to {} {reason}", setting.name));
+            problems.add(path.key("example"), format!("the value of {} {reason}", setting.name));
         }
     }
 }
@@ -130,7 +129,7 @@ fn text(spec: &ApplicationSpec, path: &YamlPath, text: &str, plain: bool, proble
             None if name == NAME => {}
             None => {
                 let known = spec.settings.iter().map(|setting| setting.name.as_str());
-                let message = format!("{{{{ {name} }}}} names no setting");
+                let message = format!("{{{{ {name} }}}} is not a setting");
                 problems.push(Problem::new(path.clone(), message).did_you_mean(name, known));
             }
             Some(setting) if setting.secret && plain => {
@@ -146,7 +145,7 @@ fn variables(spec: &ApplicationSpec, path: &YamlPath, env: &BTreeMap<String, Str
     for (name, value) in env {
         let path = path.key(name);
         if name.is_empty() || name.contains('=') || !name.bytes().all(|byte| byte.is_ascii_graphic()) {
-            problems.add(path.clone(), format!("{name:?} cannot be the name of an environment variable"));
+            problems.add(path.clone(), format!("invalid environment variable name {name:?}"));
         }
         text(spec, &path, value, false, problems);
     }
@@ -164,9 +163,8 @@ fn migration(spec: &ApplicationSpec, migrate: &Migrate, problems: &mut Problems)
     time(path.key("within"), &migrate.within, problems);
     match migrate.back {
         None => {
-            let hint =
-                "compatible, command, restore or never: what it takes to go back is decided now, and not at night";
-            problems.push(Problem::new(path.key("back"), format!("{path} does not say how to go back")).hint(hint));
+            let hint = "write compatible, command, restore or never to define how the migration is rolled back";
+            problems.push(Problem::new(path.key("back"), format!("{path} does not define a rollback")).hint(hint));
         }
         Some(Back::Command) if migrate.back_run.is_empty() => {
             problems.add(path.key("backRun"), "back: command needs the command in backRun");
@@ -372,7 +370,7 @@ mod tests {
             told("address: \"{{ domain }}\"", "address: \"{{ dbPassword }}\"")
                 .contains("everybody in the cluster can read")
         );
-        assert!(told("back: restore", "within: 1h").contains("does not say how to go back"));
+        assert!(told("back: restore", "within: 1h").contains("does not define a rollback"));
         assert!(
             told("      port: 5432\n", "      port: 5432\n      copies: 3\n").starts_with("db is a store, and each")
         );

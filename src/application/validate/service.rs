@@ -18,7 +18,7 @@ pub(super) fn check(spec: &ApplicationSpec, path: &YamlPath, name: &str, service
         problems.add(path.key("image"), format!("{path} has no image"));
     } else if !fill::named(&service.image).is_empty() {
         let hint = "the bundle must have the image: write one service for each, and use `when`";
-        problems.push(Problem::new(path.key("image"), "an image cannot depend on an answer").hint(hint));
+        problems.push(Problem::new(path.key("image"), "an image cannot depend on a setting").hint(hint));
     }
     for (key, value) in [("copies", &service.copies), ("schedule", &service.schedule), ("when", &service.when)] {
         text(spec, &path.key(key), value, true, problems);
@@ -69,7 +69,7 @@ fn ports(spec: &ApplicationSpec, path: &YamlPath, service: &Service, problems: &
     }
     for (key, given) in [("address", &service.address), ("nodePort", &service.node_port)] {
         if !given.is_empty() && service.port.is_none() {
-            let problem = problems.add(path.key(key), format!("{path} has no port to which it could lead"));
+            let problem = problems.add(path.key(key), format!("{path} has no port to forward to"));
             problem.hint = (!service.ports.is_empty()).then(|| format!("move {key} into an item of ports"));
         }
     }
@@ -173,7 +173,7 @@ fn page(path: &YamlPath, page: &str, port: Option<u16>, problems: &mut Problems)
 /// A path of a page: answers have no place in it.
 pub(super) fn as_it_is(path: &YamlPath, value: &str, problems: &mut Problems) {
     if !fill::named(value).is_empty() {
-        problems.add(path.clone(), format!("{path} is taken as it is: answers cannot be used there"));
+        problems.add(path.clone(), format!("{path} is used unchanged: settings cannot be used there"));
     }
 }
 

@@ -1,4 +1,4 @@
-//! How a run of tar bytes lies in the file: stored as it is, or packed in chunks.
+//! How a run of tar bytes is in the file: stored as it is, or packed in chunks.
 //!
 //! One run is an entry's header, content and padding, or the two blocks of zeros at the end.
 //!

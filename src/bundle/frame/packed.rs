@@ -26,7 +26,7 @@ pub(in crate::bundle) const ROOM: usize = CHUNK + 2 * GROWTH as usize;
 
 /// Compresses chunks; one for each thread.
 ///
-/// libdeflate gives the same bytes on every processor, as the same lock must give the same bundle everywhere; it wants a
+/// libdeflate gives the same bytes on every CPU, as the same lock must give the same bundle everywhere; it wants a
 /// chunk as a whole, which is all that a frame needs.
 pub(in crate::bundle) enum Packer {
     Gzip(Compressor),

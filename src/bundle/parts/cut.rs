@@ -75,7 +75,7 @@ impl Cut {
         self.share.min(self.total - self.offset(index))
     }
 
-    /// Number of the part that holds the byte at `offset`, which lies in the bundle.
+    /// Number of the part that holds the byte at `offset`, which is in the bundle.
     pub fn index_at(self, offset: u64) -> u32 {
         (offset / self.share) as u32 + 1
     }

@@ -1,4 +1,4 @@
-//! Finds bundles: files, the parts of one, and folders with either.
+//! Finds bundles: files, the parts of one, and directories with either.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -13,7 +13,7 @@ use crate::bundle::archive_format::ArchiveFormat;
 use crate::bundle::medium::DamagedPart;
 use crate::disk;
 
-/// No folder of a medium has more entries than are looked at.
+/// No directory of a medium has more entries than are looked at.
 const MAX_ENTRIES: usize = 100_000;
 
 /// Where one bundle lies.
@@ -39,7 +39,7 @@ pub struct PartSet {
 pub struct FoundParts {
     /// Bundles, in the order in which they were named.
     pub sources: Vec<BundleLocation>,
-    /// Parts of other bundles that lie beside them and were passed over.
+    /// Parts of other bundles that are beside them and were passed over.
     pub strays: Vec<PathBuf>,
 }
 
@@ -88,7 +88,7 @@ struct Candidate {
 /// What one of the named paths turned out to be.
 enum NamedPath {
     Bundle(PathBuf),
-    /// Parts in one folder, of which one file was named or none.
+    /// Parts in one directory, of which one file was named or none.
     Parts {
         folder: PathBuf,
         wanted: Option<PartsHeader>,
@@ -96,8 +96,8 @@ enum NamedPath {
     },
 }
 
-/// Looks at files and folders, in any order: a file that holds a whole bundle; any part of one, whose siblings in the
-/// same folder are then found; a folder with parts. Nothing is changed, so media may be read-only.
+/// Looks at files and directories, in any order: a file that holds a whole bundle; any part of one, whose siblings in the
+/// same directory are then found; a directory with parts. Nothing is changed, so media may be read-only.
 pub fn find(paths: &[PathBuf]) -> Result<FoundParts, FindError> {
     let named = paths.iter().map(|path| look(path)).collect::<Result<Vec<_>, _>>()?;
     let mut wanted: Vec<PartsHeader> = Vec::new();
@@ -111,7 +111,7 @@ pub fn find(paths: &[PathBuf]) -> Result<FoundParts, FindError> {
             want(set);
         }
     }
-    // A folder with parts of one bundle asks for this one; then it decides for folders with several.
+    // A directory with parts of one bundle asks for this one; then it decides for directories with several.
     for one in &named {
         if let NamedPath::Parts { wanted: None, candidates, .. } = one
             && let [only] = sets(candidates).as_slice()
@@ -221,7 +221,7 @@ impl PartSet {
     }
 }
 
-/// The sets of which a folder has parts, each once, by name.
+/// The sets of which a directory has parts, each once, by name.
 fn sets(candidates: &[Candidate]) -> Vec<PartsHeader> {
     let mut sets: Vec<PartsHeader> = Vec::new();
     for header in candidates.iter().filter_map(|one| one.header.as_ref().ok()) {
@@ -300,7 +300,7 @@ fn name_of(path: &Path) -> String {
     path.file_name().map(|name| name.to_string_lossy().into_owned()).unwrap_or_default()
 }
 
-/// All parts in a folder, whatever they are called, and the files that are named as bundles are. Folders in it are not
+/// All parts in a directory, whatever they are called, and the files that are named as bundles are. Directories in it are not
 /// looked into, and what is no regular file is not opened.
 fn scan(folder: &Path) -> Result<(Vec<Candidate>, Vec<PathBuf>), FindError> {
     let io = |path: &Path| {

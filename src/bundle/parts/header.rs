@@ -59,7 +59,7 @@ pub struct PartsHeader {
     pub format: ArchiveFormat,
     /// How the bundle is cut.
     pub cut: Cut,
-    /// Name of the bundle's file, without a folder.
+    /// Name of the bundle's file, without a directory.
     pub name: String,
 }
 
@@ -76,7 +76,7 @@ pub enum HeaderError {
     Contradiction { what: &'static str },
 }
 
-/// The identity of a set: SHA-256 over what the bytes of all its parts follow from. A bundle that was signed anew, or cut
+/// The identity of a set: SHA-256 over what the bytes of all its parts follow from. A bundle that was signed again, or cut
 /// to another size, has parts of another set.
 pub fn set_of(bundle: &[u8; 32], signature: Option<&[u8]>, format: ArchiveFormat, cut: Cut) -> [u8; 32] {
     let mut text = Vec::from(*b"kk parts 1\n");

@@ -17,7 +17,7 @@ use crate::bundle::verify::VerifyDepth;
 use crate::disk;
 use crate::event::{Event, Events, silent};
 
-/// The parts of one bundle where they lie. Each is opened when its first byte is asked for.
+/// The parts of one bundle where they are. Each is opened when its first byte is asked for.
 pub struct PartsMedium {
     set: PartsHeader,
     /// By number.

@@ -1,7 +1,7 @@
-//! A bundle on small media: cut into parts that are read where they lie, in any order, without joining them.
+//! A bundle on small media: cut into parts that are read where they are, in any order, without joining them.
 //!
 //! - [`header`]: what a part says about itself; [`cut`]: where a bundle is cut, and the names of its parts.
-//! - [`find`](mod@find): the bundles that files and folders hold; [`medium`]: the parts of one read as one file.
+//! - [`find`](mod@find): the bundles that files and directories hold; [`medium`]: the parts of one read as one file.
 //! - [`write`](mod@write): makes a part, [`join`](mod@join) makes one file of them again.
 //!
 //! A part's digests say which part a medium has damaged. What a bundle holds is proven as ever, by its inventory.

@@ -7,7 +7,7 @@
 //! ```
 //!
 //! Contents are put in place whole or not at all, and everything is proven when it is used: a store that lost power while
-//! it was filled is mended by filling it again.
+//! it was filled is fixed by filling it again.
 
 mod keep;
 mod put;
@@ -23,7 +23,7 @@ use super::content::{ContentHolder, ExpectedContent};
 use crate::digest::Digest;
 use crate::disk::{self, FileAccess};
 
-/// The folder of a store.
+/// The directory of a store.
 #[derive(Clone, Debug)]
 pub struct Store {
     root: PathBuf,
@@ -34,7 +34,7 @@ pub struct Store {
 pub enum StoreError {
     #[error("the store at {} cannot be used: {source}", path.display())]
     Io { path: PathBuf, source: io::Error },
-    #[error("{} is no store of kk: it has no oci-layout", path.display())]
+    #[error("{} is not a kk store: it has no oci-layout", path.display())]
     NotAStore { path: PathBuf },
     #[error("the inventory {} in the store is damaged: {reason}", path.display())]
     Inventory { path: PathBuf, reason: String },
@@ -53,7 +53,7 @@ impl StoreError {
 const OCI_LAYOUT: &[u8] = br#"{"imageLayoutVersion":"1.0.0"}"#;
 
 impl Store {
-    /// The store in this folder, if there is one.
+    /// The store in this directory, if there is one.
     pub fn open(root: &Path) -> Result<Self, StoreError> {
         let store = Self { root: root.to_owned() };
         match fs::metadata(root.join("oci-layout")) {
@@ -65,7 +65,7 @@ impl Store {
         }
     }
 
-    /// Opens the store at this folder, and makes it where it is not there. A folder that holds other things is not taken for one.
+    /// Opens the store at this directory, and makes it where it is not there. A directory that holds other things is not taken for one.
     pub fn make(root: &Path) -> Result<Self, StoreError> {
         match Self::open(root) {
             Err(StoreError::NotAStore { path }) => {
@@ -87,7 +87,7 @@ impl Store {
         Ok(store)
     }
 
-    /// The store's folder.
+    /// The store's directory.
     pub fn root(&self) -> &Path {
         &self.root
     }

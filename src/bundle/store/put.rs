@@ -68,7 +68,7 @@ impl Store {
         file.end().map_err(StoreError::io(new))
     }
 
-    /// Flushes all that was put to the disk, files before the folders that name them.
+    /// Flushes all that was put to the disk, files before the directories that name them.
     pub fn flush(&self, contents: &[ExpectedContent]) -> Result<(), StoreError> {
         for content in contents {
             let path = self.blob(&content.sha256);

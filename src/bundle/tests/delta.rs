@@ -26,7 +26,7 @@ fn whole_and_delta(folder: &TempDir, format: ArchiveFormat) -> (Bundle<Verified>
     let other = TempDir::new_in(folder.path()).unwrap();
     let (path, _) = write_sample(&delta, &other, format);
     let delta = prove(&path, VerifyDepth::Blake3).unwrap();
-    // Kept until the folder itself goes.
+    // Kept until the directory itself goes.
     let _ = other.keep();
     (whole, delta)
 }
@@ -96,7 +96,7 @@ fn a_store_that_has_other_bytes_is_not_believed() {
     let mut reader = backed.open_blob(&absent[0].sha256).unwrap();
     let error = reader.read_to_end(&mut Vec::new()).unwrap_err();
     assert!(error.to_string().contains("is not what it was"), "{error}");
-    // And it is mended by the next import.
+    // And it is fixed by the next import.
     let mut good = whole.open_blob(&absent[0].sha256).unwrap();
     assert_eq!(store.put(&absent[0], "layer", &mut good).unwrap(), PutOutcome::Written);
     assert!(store.holds(&absent[0]));

@@ -137,7 +137,7 @@ proptest! {
     }
 }
 
-/// Changes the last byte of each needle where it lies in the file.
+/// Changes the last byte of each needle where it is in the file.
 fn damage(path: &Path, needles: &[&[u8]]) {
     let mut bytes = fs::read(path).unwrap();
     for needle in needles {

@@ -1,4 +1,4 @@
-//! Bundles in parts: read where they lie, joined, damaged, incomplete.
+//! Bundles in parts: read where they are, joined, damaged, incomplete.
 
 use std::fs;
 use std::io::Read;
@@ -25,7 +25,7 @@ fn small() -> sample::SampleBundle {
     sample
 }
 
-/// Cuts the bundle into parts of `size`, into this folder.
+/// Cuts the bundle into parts of `size`, into this directory.
 fn split(bundle: &Path, size: u64, folder: &Path) -> Vec<PathBuf> {
     let opened = Bundle::open(bundle).unwrap();
     let cut = Cut::new(opened.size(), size).unwrap();
@@ -54,7 +54,7 @@ fn refusal(paths: &[&Path], folder: &Path) -> String {
     open(paths).unwrap_err().to_string().replace(folder.to_str().unwrap(), "MEDIA")
 }
 
-/// A bundle of this format in one folder, its parts in another.
+/// A bundle of this format in one directory, its parts in another.
 fn cut_sample(format: ArchiveFormat, size: u64) -> (TempDir, PathBuf, Vec<PathBuf>) {
     let folder = TempDir::new().unwrap();
     let (bundle, _) = write_sample(&small(), &folder, format);
@@ -143,7 +143,7 @@ fn parts_of_other_bundles_are_passed_over_or_asked_about() {
         error.contains("contains several bundles: ") && error.contains("last-month.tar.gz, sample.tar.gz"),
         "{error}"
     );
-    // A folder with parts of one alone decides.
+    // A directory with parts of one alone decides.
     let other = folder.path().join("other");
     fs::create_dir(&other).unwrap();
     fs::rename(&parts[0], other.join("sample.tar.gz.001")).unwrap();

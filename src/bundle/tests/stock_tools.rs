@@ -138,7 +138,7 @@ fn hasher_of(hasher: &mut crate::digest::Hasher) -> impl Write + '_ {
     Into(hasher)
 }
 
-/// A containerd of our own, in a folder of its own.
+/// A containerd of our own, in a directory of its own.
 struct Containerd {
     process: std::process::Child,
     folder: TempDir,

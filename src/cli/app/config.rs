@@ -10,9 +10,9 @@ use crate::jobs::app::config;
 use crate::say;
 use crate::ui;
 
-/// Answer the questions of an application for this site
+/// Configure an application for this site
 ///
-/// Writes the answers into NAME.settings.yaml beside the cluster file or the kubeconfig. Asks only what the file does not answer yet. The file
+/// Writes the values into NAME.settings.yaml beside the cluster file or the kubeconfig. Asks only for settings that the file lacks. The file
 /// has no passwords: `kk app deploy` generates them, or takes them from files of your own.
 #[derive(clap::Args, Debug)]
 pub struct Args {
@@ -36,7 +36,7 @@ pub struct AtSiteFlags {
     /// Name at this site, such as shop-test: the same application a second time, in a namespace of its own
     #[arg(long = "as", value_name = "NAME")]
     pub name: Option<String>,
-    /// File with the site's answers, instead of NAME.settings.yaml beside the cluster file or the kubeconfig
+    /// File with the site's settings, instead of NAME.settings.yaml beside the cluster file or the kubeconfig
     #[arg(long, value_name = "FILE")]
     pub settings: Option<PathBuf>,
 }
@@ -62,7 +62,7 @@ pub fn run(args: Args) -> Result<(), JobError> {
     };
     context.events.emit(Event::Note { message });
     if !outcome.unanswered.is_empty() {
-        let message = format!("These still need an answer in {path}: {}.", outcome.unanswered.join(", "));
+        let message = format!("These settings still need a value in {path}: {}.", outcome.unanswered.join(", "));
         context.events.emit(Event::Warning { message });
     }
     Ok(())

@@ -11,7 +11,7 @@ use crate::ledger::plan::DeployOptions;
 use crate::run::Command;
 use crate::ui;
 
-/// Bring an application to the version of a bundle
+/// Install or upgrade an application from a bundle
 ///
 /// Backs up and migrates its data, then upgrades all services. If a step fails, kk rolls back to the previous version, with
 /// its data. Safe to run again: it continues an interrupted change, and changes nothing if all is as it should be.

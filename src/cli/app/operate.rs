@@ -98,7 +98,7 @@ pub struct SetArgs {
     /// New values; for a secret or a file, write SETTING=@FILE
     #[arg(value_name = "SETTING=VALUE")]
     pub values: Vec<String>,
-    /// File with the site's answers, instead of NAME.settings.yaml beside the cluster file or the kubeconfig
+    /// File with the site's settings, instead of NAME.settings.yaml beside the cluster file or the kubeconfig
     #[arg(long, value_name = "FILE")]
     pub settings: Option<PathBuf>,
     /// The store already has the new value of this secret setting; may be repeated

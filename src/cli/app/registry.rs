@@ -8,10 +8,10 @@ use crate::jobs::artifact::images::push::NamedRegistry;
 /// Where images are pushed to, and how nodes pull them.
 #[derive(clap::Args, Clone, Debug)]
 pub struct RegistryFlags {
-    /// With --kubeconfig: registry that the nodes pull from, and a folder in it
-    #[arg(long, value_name = "HOST[:PORT][/FOLDER]", requires = "kubeconfig")]
+    /// With --kubeconfig: registry that the nodes pull from, and a directory in it
+    #[arg(long, value_name = "HOST[:PORT][/PATH]", requires = "kubeconfig")]
     pub registry: Option<String>,
-    /// User name in the registry; without it, the login of docker login
+    /// User name in the registry; without it, the credentials of docker login
     #[arg(long, value_name = "NAME", requires_all = ["registry", "password_file"])]
     pub username: Option<String>,
     /// File that contains only the password

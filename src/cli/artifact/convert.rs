@@ -9,7 +9,7 @@ use crate::ui;
 
 /// Use the content of a KubeKey artifact for a bundle
 ///
-/// Writes a manifest and its lock, and keeps images and programs in the cache. kk artifact export then downloads only what
+/// Writes a manifest and its lock, and keeps images and binaries in the cache. kk artifact export then downloads only what
 /// the artifact does not have.
 #[derive(clap::Args, Debug)]
 pub struct Args {

@@ -10,11 +10,11 @@ use crate::ui;
 /// Show the differences between two bundles
 ///
 /// Compares only the inventories, so it is quick for any size. Lists added, removed and changed components, images,
-/// charts, packages and files, and the bytes that came, went and stayed. Also shows what a delta bundle would carry to
+/// charts, packages and files, and the bytes that were added, removed and kept. Also shows what a delta bundle would carry to
 /// a site that has the old one.
 #[derive(clap::Args, Debug)]
 pub struct Args {
-    /// Bundle that the site has; for a split bundle, any of its parts or their folder
+    /// Bundle that the site has; for a split bundle, any of its parts or their directory
     #[arg(value_name = "OLD")]
     pub old: PathBuf,
     /// New bundle

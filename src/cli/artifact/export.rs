@@ -26,11 +26,11 @@ pub struct Args {
     /// Bundle to write; its name ends with .tar, .tar.gz or .tar.zst
     #[arg(short = 'o', long, value_name = "FILE", default_value = "kubekey-artifact.tar.gz")]
     pub output: PathBuf,
-    /// Write a delta bundle with only what this base lacks: an earlier bundle (or a part of it, or its folder), an
+    /// Write a delta bundle with only what this base lacks: an earlier bundle (or a part of it, or its directory), an
     /// inventory from kk artifact inspect --output json, or a site's receipt
     #[arg(long, value_name = "PATH")]
     pub base: Vec<PathBuf>,
-    /// How many downloads to run at once
+    /// Number of parallel downloads
     #[arg(long, value_name = "N", default_value_t = 6)]
     pub concurrency: usize,
     /// Download from a mirror: HOST=URL for one host, '*=URL' for all; may be repeated
@@ -58,8 +58,8 @@ pub struct Args {
     pub sign_key: Option<PathBuf>,
     #[command(flatten)]
     pub passphrase: PassphraseFlag,
-    /// Keep inventory and packages of this release in this folder, for kk sites [default: the manifest's folder, if it has
-    /// the folders sites and releases]
+    /// Keep inventory and packages of this release in this directory, for kk sites [default: the manifest's directory, if it has
+    /// the directories sites and releases]
     #[arg(long, value_name = "DIR", env = "KK_SITES")]
     pub sites: Option<PathBuf>,
     /// Use no cache: never need more disk space than the bundle itself, beside the output
@@ -68,7 +68,7 @@ pub struct Args {
     /// Show what would be packed and downloaded, and the disk space that it needs; only resolve names
     #[arg(long)]
     pub dry_run: bool,
-    /// End only when the bundle is completely written to its medium; otherwise the operating system writes it later
+    /// Exit only when the bundle is completely written to its medium; otherwise the operating system writes it later
     #[arg(long)]
     pub sync: bool,
     /// Answer yes to every question: replace the output if it exists

@@ -105,8 +105,8 @@ fn list(args: ImagesListArgs) -> Result<(), JobError> {
 /// Push a bundle's images to a registry
 ///
 /// Pushes directly from the bundle, several blobs at a time. Skips blobs that the registry has, and mounts those of its
-/// other repositories. An image's source registry becomes a folder: HOST/docker.io/library/nginx. To continue an
-/// interrupted push, run the same command again. The login is that of --username, or of docker login.
+/// other repositories. An image's source registry becomes a directory: HOST/docker.io/library/nginx. To continue an
+/// interrupted push, run the same command again. The credentials are those of --username, or of docker login.
 #[derive(clap::Args, Debug)]
 #[command(group = clap::ArgGroup::new("registry").required(true))]
 pub struct ImagesPushArgs {
@@ -114,8 +114,8 @@ pub struct ImagesPushArgs {
     pub bundle: ArtifactFlag,
     #[command(flatten)]
     pub chosen: ChosenImages,
-    /// Registry to push to, and a folder in it
-    #[arg(long, value_name = "HOST[:PORT][/FOLDER]", group = "registry")]
+    /// Registry to push to, and a directory in it
+    #[arg(long, value_name = "HOST[:PORT][/PATH]", group = "registry")]
     pub to: Option<String>,
     /// Cluster file: push to its registry, with the site's account
     #[arg(short = 'f', long = "filename", value_name = "FILE", group = "registry")]
@@ -143,7 +143,7 @@ pub struct ImagesPushArgs {
     /// kk connects to no other host that the registry names.
     #[arg(long, value_name = "HOST", conflicts_with = "filename")]
     pub allow_host: Vec<String>,
-    /// How many blobs to send at once
+    /// Number of blobs to push in parallel
     #[arg(long, value_name = "N", default_value_t = 8)]
     pub concurrency: usize,
     /// List what the registry lacks, and stop

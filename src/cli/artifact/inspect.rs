@@ -5,7 +5,7 @@ use crate::jobs::JobError;
 use crate::jobs::artifact::inspect;
 use crate::ui;
 
-/// Show what a bundle holds
+/// Show the contents of a bundle
 ///
 /// Reads only the inventory, so it is quick for any size. --output json prints the inventory unchanged.
 #[derive(clap::Args, Debug)]

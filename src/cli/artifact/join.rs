@@ -14,7 +14,7 @@ use crate::{quantity, say, ui};
 pub struct Args {
     #[command(flatten)]
     pub bundle: ArtifactFlag,
-    /// File to write; without it, the bundle's own name in the current folder
+    /// File to write; without it, the bundle's own name in the current directory
     #[arg(short = 'o', long, value_name = "FILE")]
     pub output: Option<PathBuf>,
     /// Answer yes to every question: replace the file if it exists

@@ -9,7 +9,7 @@ use crate::{quantity, say, ui};
 
 /// Split a bundle into parts for small media
 ///
-/// Every command reads the parts directly, in any order and from several folders: name any part or the folders with -a.
+/// Every command reads the parts directly, in any order and from several directories: name any part or the directories with -a.
 /// Each part has its own checksums, so only a damaged part must be copied again. The same bundle and size always give
 /// the same parts.
 #[derive(clap::Args, Debug)]
@@ -22,8 +22,8 @@ pub struct Args {
     /// Write only these parts: 3, or 1-3,5
     #[arg(long, value_name = "NUMBERS", value_delimiter = ',', value_parser = numbers)]
     pub only: Vec<Numbers>,
-    /// Folder to write to; without it, the folder of the bundle
-    #[arg(short = 'o', long, value_name = "FOLDER")]
+    /// Directory to write to; without it, the directory of the bundle
+    #[arg(short = 'o', long, value_name = "DIR")]
     pub output: Option<PathBuf>,
     #[arg(long = "result-format", env = "KK_OUTPUT", hide = true, value_enum, default_value_t = OutputFormat::Text)]
     pub format: OutputFormat,

@@ -24,8 +24,8 @@ pub struct StoreFlags {
     /// Cluster file: use its site's store, .kk/<cluster>/store
     #[arg(short = 'f', long = "filename", value_name = "FILE")]
     pub filename: Option<PathBuf>,
-    /// Folder of the store
-    #[arg(long, value_name = "FOLDER")]
+    /// Directory of the store
+    #[arg(long, value_name = "DIR")]
     pub store: Option<PathBuf>,
 }
 

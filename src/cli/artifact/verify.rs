@@ -18,7 +18,7 @@ use crate::{say, ui};
 pub struct Args {
     #[command(flatten)]
     pub bundle: ArtifactFlag,
-    /// Also check SHA-256 digests, not only BLAKE3; slower on processors without SHA instructions
+    /// Also check SHA-256 digests, not only BLAKE3; slower on CPUs without SHA instructions
     #[arg(long)]
     pub sha256: bool,
     /// Refuse the bundle unless this key signed it: a .pub file, several such lines, or allowed signers; may be repeated

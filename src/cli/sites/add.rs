@@ -10,7 +10,7 @@ use crate::ui;
 
 /// Register a site with the key that signs its receipts
 ///
-/// Writes sites/NAME with site.yaml and the key. In a folder without records, this begins them.
+/// Writes sites/NAME with site.yaml and the key. In a directory without records, this begins them.
 #[derive(clap::Args, Debug)]
 pub struct Args {
     /// Name of the site, as you call it

@@ -21,7 +21,7 @@ pub struct Args {
     /// Manifest or Application of the new release
     #[arg(short = 'm', long, value_name = "FILE")]
     manifest: PathBuf,
-    /// Folder for the bundles
+    /// Directory for the bundles
     #[arg(short = 'o', long, value_name = "DIR", default_value = "deltas")]
     output_folder: PathBuf,
     /// Format of the bundles
@@ -30,7 +30,7 @@ pub struct Args {
     /// Export for this site only, a full bundle if it has nothing yet; may be repeated
     #[arg(long = "site", value_name = "NAME")]
     only: Vec<String>,
-    /// How many downloads to run at once
+    /// Number of parallel downloads
     #[arg(long, value_name = "N", default_value_t = 6)]
     concurrency: usize,
     /// Download from a mirror: HOST=URL for one host, '*=URL' for all; may be repeated

@@ -20,7 +20,7 @@ use crate::ui;
 
 /// List which sites have which release, from their receipts
 ///
-/// For vendors, on the connected side. The records are plain files in a folder with the folders sites and releases; keep it in Git.
+/// For vendors, on the connected side. The records are plain files in a directory with the directories sites and releases; keep it in Git.
 /// Exports add their releases, and kk sites take adds receipts and support bundles from sites.
 #[derive(clap::Args, Debug)]
 #[command(args_conflicts_with_subcommands = true)]
@@ -29,7 +29,7 @@ pub struct Args {
     command: Option<Command>,
     #[command(flatten)]
     records: SitesFlag,
-    /// Write a page to look at, to send and to print, instead of a table
+    /// Write an HTML page instead of a table
     #[arg(short = 'o', long, value_name = "FILE")]
     output_file: Option<PathBuf>,
     /// Language of the page [default: that of the terminal]
@@ -51,7 +51,7 @@ enum Command {
 /// Where the records lie.
 #[derive(clap::Args, Clone, Debug)]
 pub struct SitesFlag {
-    /// Folder with the records of your sites [default: the current folder]
+    /// Directory with the records of your sites [default: the current folder]
     #[arg(long, value_name = "DIR", env = "KK_SITES")]
     pub sites: Option<PathBuf>,
 }

@@ -9,7 +9,7 @@ use crate::jobs::create::config;
 use crate::jobs::upgrade::path;
 use crate::ui;
 
-/// List the releases on the way of an upgrade, and write a manifest with all of them
+/// List the releases that an upgrade goes through, and write a manifest with all of them
 ///
 /// Run it on the connected side, or with --kubeconfig inside the air gap. kubeadm cannot skip a minor release. The
 /// manifest has what each release on the way needs, so kk upgrade needs only one bundle.

@@ -101,7 +101,7 @@ mod tests {
         spec.addons[1].namespace: "shop.north" cannot be the name of a namespace
         spec.addons[2].name: "LONG" cannot be the name of an addon
         spec.addons[3].sources.chart.values[2]: spec.addons[3].sources.chart.values[2]: a pair has no =
-        spec.addons[3].sources.chart.values[3]: spec.addons[3].sources.chart.values[3]: a[x] has no number between [ and ] that is the place in a list
+        spec.addons[3].sources.chart.values[3]: spec.addons[3].sources.chart.values[3]: a[x] needs a list index between [ and ]
         spec.addons[3].sources.chart.values[4]: spec.addons[3].sources.chart.values[4] is not a pair
         "#);
     }

@@ -30,7 +30,7 @@ pub fn ipv4(text: &str) -> Option<Ipv4Net> {
     })
 }
 
-/// Whether an address lies in both.
+/// Whether an address is in both.
 pub fn overlap(left: &IpNet, right: &IpNet) -> bool {
     left.contains(&right.network()) || right.contains(&left.network())
 }

@@ -50,7 +50,7 @@ pub fn check(spec: &ClusterSpec, problems: &mut Problems) {
 pub fn guard(spec: &ClusterSpec, problems: &mut Problems) {
     let endpoint = &spec.control_plane_endpoint;
     if endpoint.domain.parse::<IpAddr>().is_ok() && !endpoint.external_dns && !names::is_loopback(&endpoint.domain) {
-        let message = format!("{} is an address, and domain is the name that leads to one", endpoint.domain);
+        let message = format!("{} is an IP address, and domain must be a DNS name", endpoint.domain);
         let hint = "write it into address and remove domain; if nodes of a running cluster use this address for the \
                     API, set externalDNS: true";
         problems.push(Problem::new(YamlPath::of("spec.controlPlaneEndpoint.domain"), message).hint(hint));
@@ -68,7 +68,7 @@ fn virtual_address(spec: &ClusterSpec, all: &YamlPath, problems: &mut Problems) 
     let endpoint = &spec.control_plane_endpoint;
     let (balancer, address) = (endpoint.internal_loadbalancer, all.key("address"));
     if endpoint.address.is_empty() {
-        let message = format!("internalLoadbalancer: {balancer} needs the virtual address in address");
+        let message = format!("internalLoadbalancer: {balancer} needs the virtual IP in address");
         problems.add(all.key("internalLoadbalancer"), message);
     } else if endpoint.address.parse::<std::net::Ipv4Addr>().is_err() {
         problems.add(address, format!("{:?} is not an IPv4 address, and {balancer} needs one", endpoint.address));
@@ -80,7 +80,7 @@ fn virtual_address(spec: &ClusterSpec, all: &YamlPath, problems: &mut Problems) 
         problems.push(Problem::new(address, message).hint(hint));
     }
     if endpoint.external_dns {
-        let message = format!("the site's DNS must lead {} to {}", endpoint.domain, endpoint.address);
+        let message = format!("the site's DNS must resolve {} to {}", endpoint.domain, endpoint.address);
         let hint = "remove externalDNS: kk writes the name into /etc/hosts of all hosts";
         problems.push(Problem::new(all.key("externalDNS"), message).hint(hint));
     }

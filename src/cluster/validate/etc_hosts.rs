@@ -181,7 +181,7 @@ mod tests {
         spec.hosts[0].internalAddress must be an address by which other hosts reach this one
         spec.hosts[0].internalAddress cannot be that of a host
         "localhost" is the name that every machine has for itself
-        192.0.2.100 is an address, and domain is the name that leads to one
+        192.0.2.100 is an IP address, and domain must be a DNS name
         other hosts cannot reach the API servers at "127.0.0.2"
         other hosts cannot reach the API servers at "0.0.0.0"
         other hosts cannot reach the API servers at "localhost"

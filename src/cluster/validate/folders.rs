@@ -1,18 +1,18 @@
-//! Folders of hosts that `kk` fills and empties: none may be somebody else's, or lie in another one.
+//! Directories of hosts that `kk` fills and empties: none may be somebody else's, or are in another one.
 
 use super::Problems;
 use crate::cluster::ClusterSpec;
 use crate::cluster::folders::{FolderOwner, lies_in, owner, plain};
 use crate::yaml::{Problem, YamlPath};
 
-/// What `kk` does with a folder.
+/// What `kk` does with a directory.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Use {
     /// A program's data: it goes with the program.
     Data,
-    /// Folder of snapshots: made private to root; snapshots go, other files stay.
+    /// Directory of snapshots: made private to root; snapshots go, other files stay.
     Snapshots,
-    /// One script lies there; the folder may be anybody's.
+    /// One script is there; the directory may be anybody's.
     Script,
 }
 
@@ -30,7 +30,7 @@ pub fn check(spec: &ClusterSpec, problems: &mut Problems) {
     for folder in folders(spec) {
         spelling(&folder.path, folder.given, problems);
     }
-    // Docker's folders are known, and kk touches neither.
+    // Docker's directories are known, and kk touches neither.
     for (key, given) in [("dockerDataDir", &registry.docker_data_dir), ("dataRoot", &registry.data_root)] {
         if !given.is_empty() {
             spelling(&YamlPath::of("spec.registry").key(key), given, problems);
@@ -38,7 +38,7 @@ pub fn check(spec: &ClusterSpec, problems: &mut Problems) {
     }
 }
 
-/// Whether they are for nothing else. Hosts are asked the same before an installation, where links lead on; there a folder that a
+/// Whether they are for nothing else. Hosts are asked the same before an installation, where links lead on; there a directory that a
 /// cluster has its data in already is let pass.
 pub fn guard(spec: &ClusterSpec, problems: &mut Problems) {
     let folders = folders(spec);
@@ -94,7 +94,7 @@ fn spelling(path: &YamlPath, given: &str, problems: &mut Problems) -> Option<Str
     Some(plain)
 }
 
-/// A folder that is somebody else's, or has something of somebody else in it.
+/// A directory that is somebody else's, or has something of somebody else in it.
 fn foreign(folder: &GivenFolder, plain: &str, problems: &mut Problems) {
     let Some(owner) = owner(plain) else { return };
     let harmless = match folder.used {
@@ -107,11 +107,11 @@ fn foreign(folder: &GivenFolder, plain: &str, problems: &mut Problems) {
         return;
     }
     let path = &folder.path;
-    let hint = format!("use a folder that has no other purpose, such as {}", folder.usual);
+    let hint = format!("use a directory that has no other purpose, such as {}", folder.usual);
     problems.push(Problem::new(path.clone(), format!("{path} cannot be {plain}: {owner}")).hint(hint));
 }
 
-/// Whoever removes one of two folders must not meet the other.
+/// Whoever removes one of two directories must not meet the other.
 fn apart(folders: &[(&GivenFolder, String)], problems: &mut Problems) {
     for (index, (later, later_plain)) in folders.iter().enumerate() {
         for (earlier, earlier_plain) in &folders[..index] {
@@ -119,12 +119,12 @@ fn apart(folders: &[(&GivenFolder, String)], problems: &mut Problems) {
                 continue;
             }
             let message = match (lies_in(later_plain, earlier_plain), lies_in(earlier_plain, later_plain)) {
-                (true, true) => format!("{} and {} cannot be the same folder", later.path, earlier.path),
+                (true, true) => format!("{} and {} cannot be the same directory", later.path, earlier.path),
                 (true, false) => format!("{} cannot be inside {}", later.path, earlier.path),
-                (false, true) if later.used != Use::Script => format!("{} cannot hold {}", later.path, earlier.path),
+                (false, true) if later.used != Use::Script => format!("{} cannot contain {}", later.path, earlier.path),
                 _ => continue,
             };
-            let hint = "removing one would remove the other: use two separate folders";
+            let hint = "removing one would remove the other: use two separate directories";
             problems.push(Problem::new(later.path.clone(), message).hint(hint));
         }
     }
@@ -160,13 +160,13 @@ mod tests {
     #[test]
     fn what_others_have_is_refused_by_name() {
         for (folder, why) in [
-            ("/", "it contains other folders of the system"),
+            ("/", "it contains other directories of the system"),
             ("/etc", "it belongs to the operating system"),
             ("/usr", "it belongs to the operating system"),
-            ("/var/lib/", "it contains other folders of the system"),
-            ("/home", "it contains other folders of the system"),
-            ("/home/ana", "it is a home folder"),
-            ("/root", "it is a home folder"),
+            ("/var/lib/", "it contains other directories of the system"),
+            ("/home", "it contains other directories of the system"),
+            ("/home/ana", "it is a home directory"),
+            ("/root", "it is a home directory"),
             ("/boot", "it belongs to the operating system"),
             ("/var/lib/docker", "it belongs to Docker"),
             ("/var/lib/kubelet/x", "it belongs to the kubelet"),
@@ -222,7 +222,7 @@ mod tests {
     fn folders_lie_side_by_side() {
         assert_eq!(
             told(|spec| spec.registry.registry_data_dir = "/var/lib/etcd".into()),
-            ["spec.registry.registryDataDir and spec.etcd.dataDir cannot be the same folder"]
+            ["spec.registry.registryDataDir and spec.etcd.dataDir cannot be the same directory"]
         );
         assert_eq!(
             told(|spec| spec.etcd.backup_dir = "/var/lib/etcd/backups".into()),
@@ -239,6 +239,6 @@ mod tests {
             spec.etcd.data_dir = "/data/etcd".into();
             spec.etcd.backup_script = "/data".into();
         };
-        assert!(told(script).is_empty(), "a script beside a folder does no harm");
+        assert!(told(script).is_empty(), "a script beside a directory does no harm");
     }
 }

@@ -88,14 +88,15 @@ fn secret(path: &YamlPath, secret: Option<&SecretString>, problems: &mut Problem
             problems.add(path.clone(), format!("{path} is missing"));
         }
         Some(secret) if !fits(secret.expose_secret()) => {
-            problems
-                .push(Problem::new(path.clone(), format!("{path} has letters that Harbor does not take")).hint(RULE));
+            problems.push(
+                Problem::new(path.clone(), format!("{path} contains characters that Harbor does not allow")).hint(RULE),
+            );
         }
         Some(_) => {}
     }
 }
 
-const RULE: &str = "use ASCII letters, digits and signs, without blanks, quotes, $, # and backslashes";
+const RULE: &str = "use ASCII letters, digits and punctuation, without spaces, quotes, $, # and backslashes";
 
 #[cfg(test)]
 mod tests {
@@ -120,7 +121,7 @@ mod tests {
         harbor.projects["team.web"].quota: "50 GB" is not a size
         harbor.projects["team.web"].keepTags: harbor.projects["team.web"].keepTags must be 1 or more
         harbor.database.host: harbor.database.host must be an address or a host name
-        harbor.database.password: harbor.database.password has letters that Harbor does not take
+        harbor.database.password: harbor.database.password contains characters that Harbor does not allow
         harbor.redis.address: harbor.redis has several addresses, and no sentinelMaster
         harbor.s3.endpoint: harbor.s3.endpoint must be a URL such as https://s3.example:9000
         harbor.s3.secretKey: harbor.s3.secretKey is missing

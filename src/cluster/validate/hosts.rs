@@ -164,7 +164,7 @@ fn addresses(host: &Host, path: &YamlPath, seen: &mut TakenNames, problems: &mut
         Err(reason) => {
             let problem = problems.add(written.clone(), format!("{written} {reason}"));
             if host.internal_address.is_empty() {
-                problem.hint = Some("name the host's address inside the cluster in internalAddress".into());
+                problem.hint = Some("set internalAddress to the host's address in the cluster network".into());
             }
         }
     }

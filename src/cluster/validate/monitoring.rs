@@ -55,7 +55,7 @@ pub fn check(spec: &ClusterSpec, problems: &mut Problems) {
             problems.add(path.clone(), format!("{path} would silence every alert: name an alert or a host"));
         }
         if !silence.host.is_empty() && !spec.hosts.iter().any(|host| host.name == silence.host) {
-            problems.add(path.key("host"), format!("{path}.host is no host of spec.hosts: {:?}", silence.host));
+            problems.add(path.key("host"), format!("{path}.host is not in spec.hosts: {:?}", silence.host));
         }
         if !silence.alert.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '_') {
             problems.add(path.key("alert"), format!("{:?} is not the name of an alert", silence.alert));
@@ -146,7 +146,7 @@ mod tests {
         spec.monitoring.receivers[0].url: spec.monitoring.receivers[0].url must begin with https:// or http://
         spec.monitoring.receivers[0].matchers[0]: "node5" does not match labels
         spec.monitoring.silences[0]: spec.monitoring.silences[0] would silence every alert: name an alert or a host
-        spec.monitoring.silences[1].host: spec.monitoring.silences[1].host is no host of spec.hosts: "node9"
+        spec.monitoring.silences[1].host: spec.monitoring.silences[1].host is not in spec.hosts: "node9"
         "#);
         let mut problems = Problems::default();
         let spec = json!({"monitoring": {"engine": "victoriametrics", "retention": "24h"}});

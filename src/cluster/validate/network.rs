@@ -21,7 +21,7 @@ pub fn check(spec: &ClusterSpec, problems: &mut Problems) {
         for range in &services.ranges {
             let widest = if range.addr().is_ipv4() { SERVICES_V4 } else { SERVICES_V6 };
             if range.prefix_len() < widest {
-                let message = format!("{range} is too wide for services: the API server takes /{widest} at the widest");
+                let message = format!("{range} is too large for Services: the API server allows /{widest} at most");
                 problems.add(services.path.clone(), message);
             }
         }

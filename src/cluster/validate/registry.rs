@@ -114,8 +114,9 @@ fn host(path: YamlPath, text: &str, problems: &mut Problems) {
     }
     let name = text.split('/').next().unwrap_or_default();
     if let Some((_, name)) = name.rsplit_once('@') {
-        let hint = format!("write \"{name}\", and the login in auths");
-        problems.push(Problem::new(path.clone(), format!("{path} must be a host name, without a login")).hint(hint));
+        let hint = format!("write \"{name}\", and put the credentials in auths");
+        problems
+            .push(Problem::new(path.clone(), format!("{path} must be a host name, without credentials")).hint(hint));
     } else if !names::is_host_with_port(name) {
         problems.add(path, format!("{name:?} is not the host name of a registry, such as registry.example:5000"));
     }

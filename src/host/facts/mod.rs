@@ -46,10 +46,10 @@ pub struct Facts {
     /// Swap areas in use.
     pub swap: Vec<Swap>,
     pub mounts: Vec<Mount>,
-    /// The folder that uploads lie in until root takes them to their place, where there is one.
+    /// The directory that uploads are in until root takes them to their place, where there is one.
     #[serde(skip)]
     pub waypoint: Option<String>,
-    /// Folder → where it leads, for folders of ours that are links or lie behind one.
+    /// Directory → where it leads, for directories of ours that are links or lie behind one.
     pub links: BTreeMap<String, String>,
     pub listening: Vec<Listener>,
     pub addresses: Vec<InterfaceAddress>,
@@ -131,16 +131,16 @@ pub struct Facts {
     pub cni: Vec<String>,
     /// The API server that the kubelet asks.
     pub cluster: Option<String>,
-    /// Data folders that an installation would use; asked for only before one.
+    /// Data directories that an installation would use; asked for only before one.
     #[serde(skip)]
     pub data_folders: Vec<DataFolder>,
     /// What it lacks and gets; `None` where packages were not asked for, or nothing is missing.
     #[serde(skip)]
     pub packages: Option<MissingPackages>,
-    /// Who has the endpoint's virtual address; asked for only before an installation, and only while no host of the cluster has it.
+    /// Who has the endpoint's virtual IP; asked for only before an installation, and only while no host of the cluster has it.
     #[serde(skip)]
     pub neighbour: Option<Neighbour>,
-    /// Seconds that the disk of etcd's data folder takes to write a few bytes through; measured only where that is asked for.
+    /// Seconds that the disk of etcd's data directory takes to write a few bytes through; measured only where that is asked for.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sync_seconds: Option<f64>,
     pub belongs: ClusterOfHost,
@@ -222,7 +222,7 @@ pub struct KubeletSettings {
 pub struct ClusterOfHost {
     /// The name of the cluster for which kk has changed the host.
     pub cluster: Option<String>,
-    /// The site from which it did so, by a name that its folder and all copies of it share.
+    /// The site from which it did so, by a name that its directory and all copies of it share.
     pub site: Option<String>,
     /// Digests of the authorities of Kubernetes and etcd that the host trusts.
     pub authorities: BTreeSet<String>,
@@ -263,7 +263,7 @@ pub struct Os {
     pub name: String,
 }
 
-/// A folder in which a program that kk installs keeps its data.
+/// A directory in which a program that kk installs keeps its data.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DataFolder {
     /// Where the cluster file names it: `spec.etcd.dataDir`.
@@ -347,7 +347,7 @@ impl Facts {
         !self.swap.is_empty()
     }
 
-    /// The mount that a folder lies on, whether the folder is there or not.
+    /// The mount that a directory is on, whether the directory is there or not.
     pub fn mount_of(&self, folder: &str) -> Option<&Mount> {
         let followed = self.follow(folder);
         let holds = |mount: &&Mount| {
@@ -469,7 +469,7 @@ mod tests {
         }
     }
 
-    /// What the script's own lines about kk print where these files are in kk's folder.
+    /// What the script's own lines about kk print where these files are in kk's directory.
     fn told_with(files: &[&str]) -> String {
         let folder = tempfile::tempdir().unwrap();
         for file in files {

@@ -61,7 +61,11 @@ fn a_second_holder_is_told_who_the_first_is() {
         };
         assert_eq!(held.to_string(), "ann@it's $(here) runs \"kk create cluster\" since 2026-02-03T04:05:06Z");
         assert!(held.age < 5 && held.quiet < 5 && !held.is_killed(), "{held:?}");
-        assert_eq!(done(shell, run, LeaseAction::Take, "ann"), Lease::Own, "a second run of the same folder goes on");
+        assert_eq!(
+            done(shell, run, LeaseAction::Take, "ann"),
+            Lease::Own,
+            "a second run of the same directory goes on"
+        );
         assert!(
             matches!(done(shell, run, LeaseAction::End, "bob"), Lease::Held(_)),
             "it is not another one's to give back"
@@ -124,7 +128,7 @@ fn a_restart_of_the_host_frees_it_until_the_run_renews_it() {
         std::fs::remove_dir_all(run).unwrap();
         assert_eq!(done(shell, run, LeaseAction::Renew { changes: true }, "ann"), Lease::Own);
         assert!(matches!(done(shell, run, LeaseAction::Take, "bob"), Lease::Held(_)));
-        // Where the folder outlives a restart, the host has run for less time than the lease says.
+        // Where the directory outlives a restart, the host has run for less time than the lease says.
         let file = run.join("lease");
         let text = std::fs::read_to_string(&file).unwrap();
         std::fs::write(&file, text.replace("renewed=", "renewed=99")).unwrap();

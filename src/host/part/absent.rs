@@ -1,4 +1,4 @@
-//! Files and folders that must not be there.
+//! Files and directories that must not be there.
 
 use std::fmt::Write as _;
 

@@ -1,5 +1,5 @@
 //! Archives of the bundle, unpacked beside their place and moved file by file, so that a running binary can be
-//! replaced. A record of what lies there afterwards makes the check a single `stat`.
+//! replaced. A record of what is there afterwards makes the check a single `stat`.
 
 use std::fmt::Write as _;
 use std::sync::LazyLock;
@@ -17,7 +17,7 @@ const SHELL: &str = include_str!("archive.sh");
 pub(super) static FUNCTIONS: LazyLock<String> = LazyLock::new(|| with_status(SHELL));
 
 impl Archive {
-    /// What is asked for, as one word: another digest, folder or list of members makes the record void.
+    /// What is asked for, as one word: another digest, directory or list of members makes the record void.
     fn asked(&self) -> String {
         let text = format!("{}\n{}\n{}\n{}", self.source.sha256, self.directory, self.strip, self.members.join("\n"));
         Digest::of(text.as_bytes()).hex()

@@ -14,7 +14,7 @@ use crate::host::QuotedWord;
 
 /// What is common to everything that is uploaded: `kk_staged` succeeds when the bytes are there, whole and checked.
 ///
-/// Uploads are not written through, for speed. So what was checked before the host started anew may have lost its end with
+/// Uploads are not written through, for speed. So what was checked before the host started again may have lost its end with
 /// the power, and is checked once more.
 pub(super) const STAGING: &str = include_str!("staged.sh");
 

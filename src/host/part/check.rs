@@ -55,7 +55,7 @@ pub fn check_timeout(step: &Step) -> Duration {
     Duration::from_secs(120 + CHECK_SECONDS * commands)
 }
 
-/// What a check printed, one verdict a part. `None` where the script did not come to its end.
+/// What a check printed, one verdict a part. `None` where the script did not finish.
 pub fn read_check(step: &Step, marker: &ResultMarker, stdout: &str) -> Option<Vec<PartVerdict>> {
     let mut verdicts = vec![None; step.parts.len()];
     for (index, words) in results(marker, stdout) {

@@ -1,4 +1,4 @@
-//! Folders. A symbolic link to a folder is one too: sites put large folders on other disks that way.
+//! Directories. A symbolic link to a directory is one too: sites put large directories on other disks that way.
 
 use std::fmt::Write as _;
 

@@ -13,7 +13,7 @@ use crate::host::QuotedWord;
 
 /// Functions that every script carries.
 ///
-/// A temporary file has a fixed name that begins with a dot: programs that read whole folders pass it over, and what a
+/// A temporary file has a fixed name that begins with a dot: programs that read whole directories pass it over, and what a
 /// killed run left there the next one overwrites.
 pub(super) const COMMON: &str = include_str!("common.sh");
 

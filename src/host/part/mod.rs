@@ -41,7 +41,7 @@ pub enum Part {
     Command(GuardedCommand),
 }
 
-/// A folder with a mode and an owner. Its parents are made with mode 0755 where they are missing.
+/// A directory with a mode and an owner. Its parents are made with mode 0755 where they are missing.
 #[derive(Clone, Debug)]
 pub struct Directory {
     pub path: String,
@@ -82,7 +82,7 @@ pub struct FileBlock {
     pub content: Arc<str>,
 }
 
-/// A file or folder that must not be there. Folders go with everything in them.
+/// A file or directory that must not be there. Directories go with everything in them.
 #[derive(Clone, Debug)]
 pub struct Absent {
     pub path: String,
@@ -120,7 +120,7 @@ pub struct Archive {
     /// Name for the record of what was unpacked: `containerd`.
     pub name: String,
     pub source: BundleFile,
-    /// Folder that the members are unpacked into.
+    /// Directory that the members are unpacked into.
     pub directory: String,
     /// Leading path components that are dropped, as `tar --strip-components`.
     pub strip: u32,
@@ -175,7 +175,7 @@ pub struct Waits {
 }
 
 impl Part {
-    /// A folder of root's with mode 0755.
+    /// A directory of root's with mode 0755.
     pub fn directory(path: impl Into<String>) -> Self {
         Self::Directory(Directory { path: path.into(), mode: 0o755, owner: "root".into() })
     }

@@ -154,10 +154,10 @@ pub(super) fn results<'a>(marker: &'a ResultMarker, stdout: &'a str) -> impl Ite
     })
 }
 
-/// A script that makes the folder for uploads and sees to it that they fit on the disk.
+/// A script that makes the directory for uploads and sees to it that they fit on the disk.
 pub fn staging_script(sources: &[&BundleFile], places: &RecordPaths) -> String {
     let kib = sources.iter().map(|source| source.size).sum::<u64>().div_ceil(1024);
-    // What is placed lies beside what it was unpacked from for a moment.
+    // What is placed is beside what it was unpacked from for a moment.
     let needed = kib * 2;
     let body = format!(
         r#"kk_folder staging || return 1

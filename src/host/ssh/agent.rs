@@ -34,7 +34,7 @@ impl Agent {
         Self { socket: socket.to_owned(), identities, trouble }
     }
 
-    /// Takes out the keys that a file is for: its public half is the file itself, or lies beside it. So people choose among many keys, and
+    /// Takes out the keys that a file is for: its public half is the file itself, or is beside it. So people choose among many keys, and
     /// so they name one that has a passphrase.
     pub fn keys_of(&mut self, file: &Path) -> Vec<AgentKey> {
         let mut beside = file.as_os_str().to_owned();

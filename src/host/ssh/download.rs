@@ -49,7 +49,7 @@ pub(super) async fn download(
     match (ended, written) {
         // The host's own words are better than the count of what came.
         (Ok(finished), _) if finished.status != Some(0) => Err(failed(match tail(&finished.stderr).trim() {
-            "" => format!("the command on the host ended with status {}", finished.status.unwrap_or(255)),
+            "" => format!("the command on the host exited with status {}", finished.status.unwrap_or(255)),
             said => redact::clean(said.lines().last().unwrap_or_default()),
         })),
         (Ok(_) | Err(ExecError::Unwanted), Err(error)) => Err(failed(error.to_string())),
@@ -80,7 +80,7 @@ fn write(
     drain(chunks, marker, |chunk| {
         moved.fetch_add(chunk.len() as u64, Ordering::Relaxed);
         if hasher.size() + chunk.len() as u64 > size {
-            return Err(io::Error::other(format!("more than the {size} bytes that were announced came")));
+            return Err(io::Error::other(format!("received more than the {size} bytes that were announced")));
         }
         hasher.update(chunk);
         sink.write_all(chunk)

@@ -26,7 +26,7 @@ pub(super) fn broken(target: &SshTarget, tried: &[String], error: &dyn Display) 
     MachineError::Login {
         host: target.name.clone(),
         message: format!(
-            "the login as {} at {} broke off: {error}. {}",
+            "the login as {} at {} was interrupted: {error}. {}",
             target.user,
             target.endpoint(),
             tried_text(tried)

@@ -50,7 +50,7 @@ impl<'a> Routes<'a> {
         if depth > MOST_HOPS {
             return Err(format!("the jump hosts of {text} form a circle"));
         }
-        let mut hops = proxy_jump::parse(text).map_err(|error| format!("{text:?} names no jump hosts: {error}"))?;
+        let mut hops = proxy_jump::parse(text).map_err(|error| format!("invalid jump hosts {text:?}: {error}"))?;
         // The way begins on the machine where kk runs.
         hops.retain(|hop| !self.own_host(hop).is_some_and(Host::is_local));
         let stops: Vec<RouteHop> = hops.iter().map(|hop| self.hop(hop, stop.target.timeout)).collect();

@@ -22,7 +22,7 @@ pub(super) const SHELL: &str = "/bin/sh -s";
 /// sudo may look its host's name up in a DNS that does not answer; longer than this it does not.
 const SLOWEST_SUDO: Duration = Duration::from_secs(90);
 
-/// One host over SSH. When the connection is lost, the call that needed it fails and the next one connects anew.
+/// One host over SSH. When the connection is lost, the call that needed it fails and the next one connects again.
 pub struct Session {
     target: SshTarget,
     known_hosts: Arc<KnownHosts>,
@@ -185,7 +185,7 @@ impl Session {
         };
         let Some(status) = finished.status else {
             return Err(self.failure(format!(
-                "the script was ended by the signal {}; the kernel does so when memory runs out",
+                "the script was killed by the signal {}; the kernel does that when memory runs out",
                 finished.signal.unwrap_or_default()
             )));
         };

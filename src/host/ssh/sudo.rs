@@ -102,7 +102,7 @@ pub(super) fn explain(status: u32, stderr: &str, user: &str, password_given: boo
     let said = redact::clean(stderr.trim());
     SudoRefusal {
         message: match said.is_empty() {
-            true => format!("sudo did not run a shell for {user}, and said nothing"),
+            true => format!("sudo did not run a shell for {user}, and printed nothing"),
             false => format!("sudo did not run a shell for {user}: {said}"),
         },
         hint: None,
@@ -144,7 +144,7 @@ mod tests {
         sudo did not accept the password of ann
         sudo needs a password for ann, but none is set
         sudo needs a password for ann, but none is set
-        sudo did not run a shell for ann, and said nothing
+        sudo did not run a shell for ann, and printed nothing
         sudo did not run a shell for ann: sudo: account validation failure, is your account locked?
         ");
     }

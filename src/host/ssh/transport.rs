@@ -70,7 +70,7 @@ fn config(recorded: &[Algorithm]) -> client::Config {
     let (mut keys, others): (Vec<_>, Vec<_>) = ours.into_iter().partition(is_recorded);
     keys.extend(others);
     client::Config {
-        // AES-GCM is twice as fast as ChaCha20 where the processor has AES, and CTR a third of it.
+        // AES-GCM is twice as fast as ChaCha20 where the CPU has AES, and CTR a third of it.
         preferred: Preferred {
             key: Cow::Owned(keys),
             cipher: Cow::Borrowed(&[

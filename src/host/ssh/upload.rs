@@ -24,7 +24,7 @@ const FETCH: Duration = Duration::from_secs(900);
 /// Where files wait for root, if sudo asks for a password: it is on disk, and most often on the file system that the file is meant for.
 pub(super) const WAYPOINT: &str = "/var/tmp";
 
-/// Makes a folder for one file, and removes those that killed runs left a day ago or longer.
+/// Makes a directory for one file, and removes those that killed runs left a day ago or longer.
 const STAGE: &str =
     "find /var/tmp -maxdepth 1 -name 'kk-upload.*' -user \"$(id -un)\" -type d -mtime +0 -exec rm -rf --one-file-system {} + 2>/dev/null
 mktemp -d /var/tmp/kk-upload.XXXXXXXX || mktemp -d -t kk-upload.XXXXXXXX";
@@ -51,16 +51,16 @@ pub(super) async fn upload(
     send(session, source, size, path, &command).await
 }
 
-/// With a password for sudo on standard input, the payload cannot come there too. So it goes to a folder of the user's
+/// With a password for sudo on standard input, the payload cannot come there too. So it goes to a directory of the user's
 /// own, and root fetches it from there.
 async fn staged(session: &Session, source: Box<dyn Read + Send>, size: u64, path: &str) -> Result<(), MachineError> {
     let made = session.script_within(STAGE, false, STALL).await?;
     let folder = made.stdout.trim().to_string();
-    // Root removes this folder later: it must be the one that was made, whatever else the login prints.
+    // Root removes this directory later: it must be the one that was made, whatever else the login prints.
     let is_made =
         folder.starts_with('/') && folder.rsplit('/').next().is_some_and(|name| name.starts_with("kk-upload."));
     if made.status != 0 || !is_made || folder.contains(char::is_control) {
-        return Err(failed(session, path, format!("no temporary folder could be made: {}", made.stderr.trim())));
+        return Err(failed(session, path, format!("no temporary directory could be made: {}", made.stderr.trim())));
     }
     let staged = format!("{folder}/file");
     let sent = send(session, source, size, &staged, &receive(&staged, size)).await;
@@ -109,8 +109,8 @@ async fn send(
         Ok(finished) => {
             let said = tail(&finished.stderr);
             let reason = match (said.trim(), finished.signal) {
-                ("", Some(signal)) => format!("the signal {signal} ended the command on the host"),
-                ("", None) => format!("the command on the host ended with status {}", finished.status.unwrap_or(255)),
+                ("", Some(signal)) => format!("the command on the host was killed by the signal {signal}"),
+                ("", None) => format!("the command on the host exited with status {}", finished.status.unwrap_or(255)),
                 (said, _) => said.to_string(),
             };
             Err(failed(session, path, reason))

@@ -78,7 +78,7 @@ enum ServerError {
     Login,
     #[error("it answers {0}")]
     Status(StatusCode),
-    #[error("it leads to {0}; if that host belongs to the registry, add it to allowedHosts in spec.registry.auths")]
+    #[error("it redirects to {0}; if that host belongs to the registry, add it to allowedHosts in spec.registry.auths")]
     Elsewhere(String),
 }
 
@@ -89,7 +89,7 @@ impl From<reqwest::Error> for ServerError {
 }
 
 impl Forwarder {
-    /// `folder` is containerd's, with a folder for each registry. They may lead to their own host, and to those that are `allowed`.
+    /// `folder` is containerd's, with a directory for each registry. They may lead to their own host, and to those that are `allowed`.
     pub fn new(folder: PathBuf, allowed: &[AllowedHost], events: Events) -> Self {
         Self { folder, hosts: RegistryHosts::new(allowed), clients: Mutex::default(), events }
     }

@@ -66,9 +66,9 @@ struct MirrorSettings {
     header: BTreeMap<String, SecretString>,
 }
 
-/// The servers for a registry (`registry.k8s.io`, `192.0.2.15:5000`) in their order, from the files in containerd's folder.
+/// The servers for a registry (`registry.k8s.io`, `192.0.2.15:5000`) in their order, from the files in containerd's directory.
 pub fn servers(folder: &Path, registry: &str) -> Result<Vec<MirrorServer>, HostsError> {
-    // It becomes the name of a folder.
+    // It becomes the name of a directory.
     if !names::is_host_with_port(registry) {
         return Err(HostsError::Name(registry.chars().take(100).collect()));
     }

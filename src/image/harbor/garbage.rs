@@ -53,7 +53,7 @@ impl HarborClient {
                     return Ok(freed.unwrap_or_default().purged_blobs);
                 }
                 Some(ended @ ("Error" | "Stopped")) => format!("it ended with {ended}; its log is in Harbor"),
-                _ if started.elapsed() > PATIENCE => "it has not ended after 12 hours".into(),
+                _ if started.elapsed() > PATIENCE => "it has not finished after 12 hours".into(),
                 _ => continue,
             };
             return Err(RegistryError::Protocol { subject: Box::new(self.client.subject("", doing())), reason });

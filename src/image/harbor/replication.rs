@@ -85,7 +85,7 @@ impl HarborClient {
         }
         let policy = json!({
             "name": name, "description": "made by kk", "enabled": true, "override": true, "dest_registry": { "id": registry },
-            // Folders are kept: -1 replaces none of them.
+            // Directories are kept: -1 replaces none of them.
             "dest_namespace_replace_count": -1, "trigger": trigger,
             // Until 2.15 the first of the two counts when a policy is made.
             "deletion": true, "replicate_deletion": true,

@@ -1,4 +1,4 @@
-//! A read-only registry over blobs that lie on this side, such as those of a bundle.
+//! A read-only registry over blobs that are on this side, such as those of a bundle.
 //!
 //! Speaks the pull and content discovery parts of the distribution specification, version 1.1.
 //!

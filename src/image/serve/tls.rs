@@ -14,7 +14,7 @@ use crate::image::tls::{TlsError, certificates};
 pub enum CertificateError {
     #[error("the certificate cannot be used: {0}")]
     Certificate(TlsError),
-    #[error("the key file holds no private key: a PEM block \"BEGIN PRIVATE KEY\" is needed")]
+    #[error("the key file contains no private key: a PEM block \"BEGIN PRIVATE KEY\" is needed")]
     NoKey,
     #[error("certificate and key cannot be used together: {reason}")]
     Pair { reason: String },

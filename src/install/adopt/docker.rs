@@ -1,5 +1,5 @@
 //! Nodes that have Docker when they are adopted. Their containers go on running, and `kk`'s Docker takes them over with the same data
-//! folder and the same containerd: Docker calls that live restore.
+//! directory and the same containerd: Docker calls that live restore.
 
 use super::{Obstacle, to_containerd};
 use crate::cluster::Cluster;
@@ -50,7 +50,7 @@ impl AdoptedDocker {
             add(format!("it runs Docker {version}, but the bundle has {wanted}"), hint);
         }
         if data.trim_end_matches('/') != (DATA.path)(cluster).trim_end_matches('/') {
-            add(format!("its Docker keeps its data in {data}"), "name that folder as spec.registry.dockerDataDir");
+            add(format!("its Docker keeps its data in {data}"), "name that directory as spec.registry.dockerDataDir");
         }
         if storage_driver != "overlay2" {
             add(format!("its Docker has the storage driver {storage_driver}, not overlay2"), to_containerd());

@@ -28,7 +28,7 @@ pub fn troubles(
     }
     let nodes = needs.hosts.unwrap_or_default() as usize;
     if let Some(there) = state.nodes.as_ref().map(Vec::len).filter(|there| *there < nodes) {
-        troubles.push(format!("it needs {nodes} nodes that are ready and take pods, and the cluster has {there}"));
+        troubles.push(format!("it needs {nodes} ready, schedulable nodes, and the cluster has {there}"));
     }
     if let Some(runs) = previous {
         troubles.extend(Resized::between(name, runs, record).iter().filter_map(|one| one.obstacle(state)));

@@ -54,19 +54,17 @@ impl Resized {
         let claim = state.claims.get(&claim)?;
         if from.storage_class != to.storage_class {
             let class = &claim.storage_class;
-            return Some(format!(
-                "the volume of {name} is of the StorageClass {class} and cannot become another one's: keep the StorageClass"
-            ));
+            return Some(format!("the volume of {name} has the StorageClass {class}, which cannot be changed"));
         }
         let (has, wants) = (parse_quantity(&claim.size), parse_quantity(&to.size));
         if wants < has {
-            return Some(format!("the volume of {name} has {} and cannot become smaller: keep the size", claim.size));
+            return Some(format!("the volume of {name} has {} and cannot shrink: keep the size", claim.size));
         }
         let class = &claim.storage_class;
         let can_grow = state.storage_classes.as_ref().and_then(|classes| classes.get(class));
         (wants != has && can_grow == Some(&false)).then(|| {
             format!(
-                "the volume of {name} has {} and cannot become {}: volumes of the StorageClass {class} do not grow",
+                "the volume of {name} has {} and cannot be resized to {}: the StorageClass {class} does not allow volume expansion",
                 claim.size, to.size
             )
         })
@@ -127,7 +125,7 @@ mod tests {
             told("16Gi", ""),
             "the volume of db has 8Gi and cannot become 16Gi: volumes of the StorageClass fast do not grow"
         );
-        assert!(told("4Gi", "").ends_with("has 8Gi and cannot become smaller: keep the size"));
+        assert!(told("4Gi", "").ends_with("has 8Gi and cannot shrink: keep the size"));
         assert!(told("8Gi", "slow").contains("cannot become another one's"));
     }
 }

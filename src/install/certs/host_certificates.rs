@@ -11,7 +11,7 @@ use crate::digest::Digest;
 pub struct SeenCertificates {
     /// The host's clock, in seconds since 1970.
     pub now: i64,
-    /// Path → what lies there. What is not there is left out.
+    /// Path → what is there. What is not there is left out.
     pub files: BTreeMap<&'static str, CertificateFile>,
     /// Unit or container → when it began, in seconds since 1970. What does not run is left out.
     pub began: BTreeMap<&'static str, i64>,
@@ -154,7 +154,7 @@ mod tests {
         let file = &seen.files["/etc/kubernetes/pki/ca.crt"];
         assert_eq!((seen.now, file.written), (1_795_000_000, 1_794_000_000));
         assert_eq!(file.certificate.as_ref().unwrap().issuer, "kubernetes-ca");
-        assert_eq!(seen.files["/etc/kubernetes/admin.conf"].certificate, Err("it holds no certificate".into()));
+        assert_eq!(seen.files["/etc/kubernetes/admin.conf"].certificate, Err("it contains no certificate".into()));
         assert_eq!(seen.files["/etc/ssl/etcd/ssl/ca.pem"].certificate, Err("it is larger than 64 KiB".into()));
         assert_eq!(seen.began["kube-apiserver"], 1_794_000_001);
     }

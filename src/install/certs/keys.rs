@@ -17,7 +17,7 @@ use crate::install::InstallError;
 /// So many nodes does the certificate of monitoring's pages name: browsers refuse one with thousands of names.
 const MOST_NAMED: usize = 200;
 
-/// Where keys are kept between runs; the job gives the site's folder.
+/// Where keys are kept between runs; the job gives the site's directory.
 pub trait KeyStore {
     /// The text kept under this file name, if there is one.
     fn load(&self, name: &str) -> Result<Option<String>, std::io::Error>;
@@ -27,7 +27,7 @@ pub trait KeyStore {
     fn remove(&self, name: &str) -> Result<(), std::io::Error>;
 }
 
-/// Which kept certificates are made anew though they would still do.
+/// Which kept certificates are recreated though they would still do.
 #[derive(Clone, Debug, Default)]
 pub struct Renew {
     pub names: BTreeSet<CertificateName>,
@@ -50,7 +50,7 @@ pub struct ServiceAccount {
 
 impl ServiceAccount {
     /// A name for the site, of the public key, which is the only key that no renewal and no rotation replaces. Copies of the
-    /// site's folder share it.
+    /// site's directory share it.
     pub fn id(&self) -> String {
         let body: String = self.public.lines().filter(|line| !line.starts_with("-----")).map(str::trim).collect();
         Digest::of(body.as_bytes()).hex().chars().take(32).collect()
@@ -93,7 +93,7 @@ impl Keys {
         Self::renewed(cluster, store, &Renew::default())
     }
 
-    /// All keys of a site: what is missing is made and kept, and what `renew` names is made anew.
+    /// All keys of a site: what is missing is made and kept, and what `renew` names is recreated.
     pub fn renewed(cluster: &Cluster, store: &dyn KeyStore, renew: &Renew) -> Result<Self, CertError> {
         let leaf = |name: CertificateName, file: &str, authority: &Pair, request: &CertificateRequest| {
             leaf(store, file, authority, request, |certificate| renew.wants(name, certificate))
@@ -177,7 +177,7 @@ impl Keys {
         leaf(store, &format!("application-{application}"), &ca, &request, expires)
     }
 
-    /// The authority of Kubernetes and the operator's own pair alone; the pair is made anew as [`Keys::prepare`] does it.
+    /// The authority of Kubernetes and the operator's own pair alone; the pair is recreated as [`Keys::prepare`] does it.
     pub fn operators(store: &dyn KeyStore) -> Result<(Pair, Pair), CertError> {
         let kubernetes_ca = authority(store, "kubernetes-ca", "kubernetes-ca")?;
         let operator = leaf(store, "operator", &kubernetes_ca, &operator_request(), |_| false)?;
@@ -290,7 +290,7 @@ fn service_account(store: &dyn KeyStore) -> Result<ServiceAccount, CertError> {
     Ok(ServiceAccount { private: SecretString::from(key.serialize_pem()), public: key.public_key_pem() })
 }
 
-/// The new pair takes the old one's place in the moment in which its key is written: the certificate lies beside it
+/// The new pair takes the old one's place in the moment in which its key is written: the certificate is beside it
 /// already, and whoever finds the key with another certificate takes that one.
 pub(super) fn keep(store: &dyn KeyStore, name: &str, pair: Pair) -> Result<Pair, CertError> {
     let certificate = SecretString::from(pair.certificate.clone());

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-/// A certificate that can be renewed. Authorities are none of these: everything has to be made anew with them, which
+/// A certificate that can be renewed. Authorities are none of these: everything has to be recreated with them, which
 /// [`super::rotation`] is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum CertificateName {
@@ -63,7 +63,7 @@ impl CertificateName {
         }
     }
 
-    /// Whether kubeadm makes it, with the authority's key that lies on control planes.
+    /// Whether kubeadm makes it, with the authority's key that is on control planes.
     pub fn is_kubeadms(self) -> bool {
         matches!(
             self,
@@ -77,7 +77,7 @@ impl CertificateName {
         )
     }
 
-    /// Whether the operator's machine makes it and keeps it in the site's folder.
+    /// Whether the operator's machine makes it and keeps it in the site's directory.
     pub fn is_kept(self) -> bool {
         matches!(self, Self::ApiserverEtcdClient | Self::Etcd | Self::Registry | Self::Operator)
     }

@@ -1,4 +1,4 @@
-//! Where certificates lie on hosts, and which programs use them.
+//! Where certificates are on hosts, and which programs use them.
 
 use super::CertificateName;
 
@@ -6,7 +6,7 @@ use super::CertificateName;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CertificatePath {
     pub path: &'static str,
-    /// What it is called; authorities are named as in the site's folder.
+    /// What it is called; authorities are named as in the site's directory.
     pub name: &'static str,
     /// `None`: it is not renewed.
     pub renewable: Option<CertificateName>,
@@ -16,7 +16,7 @@ pub struct CertificatePath {
 /// Who has read a file when it began.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CertificateUser {
-    /// Nobody keeps it: it is read anew each time, or its bearer replaces it by itself.
+    /// Nobody keeps it: it is read again each time, or its bearer replaces it by itself.
     Nobody,
     /// A systemd unit.
     Unit(&'static str),
@@ -41,7 +41,7 @@ impl CertificatePath {
         Self { path, name: name.as_str(), renewable: Some(name), reader }
     }
 
-    /// An authority, which its readers look at anew each time.
+    /// An authority, which its readers look at again each time.
     pub const fn authority(name: &'static str, path: &'static str) -> Self {
         Self { path, name, renewable: None, reader: CertificateUser::Nobody }
     }

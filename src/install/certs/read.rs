@@ -43,7 +43,7 @@ impl Certificate {
 /// Why a text is not read as a certificate.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 pub enum UnreadableCertificate {
-    #[error("it holds no certificate")]
+    #[error("it contains no certificate")]
     None,
     #[error("it is larger than {} KiB", LARGEST >> 10)]
     Long,

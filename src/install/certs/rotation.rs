@@ -39,7 +39,7 @@ pub enum Authority {
 impl Authority {
     pub const ALL: [Self; 4] = [Self::KubernetesCa, Self::FrontProxyCa, Self::EtcdCa, Self::RegistryCa];
 
-    /// The name of its files in the site's folder, as tables show it.
+    /// The name of its files in the site's directory, as tables show it.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::KubernetesCa => "kubernetes-ca",
@@ -273,7 +273,7 @@ mod tests {
                 assert!(trusted(asked).iter().any(|authority| shown.is_of(authority)), "{pass:?}");
             }
             assert_eq!(count(&keys.etcd_ca.certificate), if pass == Pass::Forget { 1 } else { 2 });
-            // Repeated, nothing is made anew, and the others are left alone.
+            // Repeated, nothing is recreated, and the others are left alone.
             rotation.keep(&store).unwrap();
             let again = Keys::prepare(&cluster, &store).unwrap();
             assert_eq!(again.etcd_member("node1").unwrap().certificate, keys.etcd_member("node1").unwrap().certificate);

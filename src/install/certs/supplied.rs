@@ -50,7 +50,7 @@ pub enum UnfitCertificate {
         "the certificate is not for {missing}: it has no subject alternative names, and clients ignore its common name"
     )]
     NoNames { missing: String },
-    #[error("the certificate does not lead to a CA of the CA file; append the certificates of CAs in between to it")]
+    #[error("the certificate does not chain to a CA in the CA file; append the intermediate certificates to it")]
     UnknownIssuer,
     #[error("the certificate is that of a CA, which clients do not accept from a server; create one with CA:FALSE")]
     IsCa,

@@ -1,4 +1,4 @@
-//! keepalived: a virtual address before the API servers, on one control plane at a time (VRRP, RFC 5798).
+//! keepalived: a virtual IP before the API servers, on one control plane at a time (VRRP, RFC 5798).
 //!
 //! Workers ask the API server of whoever has the address; each control plane asks its own.
 

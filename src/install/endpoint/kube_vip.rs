@@ -1,4 +1,4 @@
-//! kube-vip: a virtual address before the API servers, on the control plane that has the lease of it, announced by ARP.
+//! kube-vip: a virtual IP before the API servers, on the control plane that has the lease of it, announced by ARP.
 //!
 //! It starts when its host is a control plane already and asks the API server there. So the credentials that kubeadm makes for the
 //! time before (`super-admin.conf`, Kubernetes 1.29 and later) are not needed.

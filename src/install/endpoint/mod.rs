@@ -1,5 +1,5 @@
 //! The endpoint of the API servers: where its name leads, and the load balancer before it. Each balancer that `kk` installs is
-//! a file of this folder, and a line of [`of`].
+//! a file of this directory, and a line of [`of`].
 
 pub mod haproxy;
 mod keepalived;
@@ -131,7 +131,7 @@ pub fn before_join(inputs: &Inputs, host: &Host) -> Result<Option<Part>, Install
 }
 
 /// The endpoint's name for a host that is a node: a control plane asks its own API server, a worker its own balancer or the
-/// virtual address. Before, while nothing listens there yet, the name leads to the first control plane.
+/// virtual IP. Before, while nothing listens there yet, the name leads to the first control plane.
 pub fn after_join(cluster: &Cluster, host: &Host) -> Option<Part> {
     let first = cluster.control_planes().first().map_or("", |first| first.internal_ipv4());
     of_node(cluster, host, first)

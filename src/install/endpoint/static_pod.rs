@@ -1,4 +1,4 @@
-//! The static pod of a load balancer: the kubelet runs it without an API server, and starts it anew when its file changes.
+//! The static pod of a load balancer: the kubelet runs it without an API server, and starts it again when its file changes.
 
 use std::time::Duration;
 
@@ -14,7 +14,7 @@ pub(super) struct StaticPod {
     pub name: &'static str,
     /// The image, without its tag.
     pub image: &'static str,
-    /// Its folder on the host.
+    /// Its directory on the host.
     pub folder: &'static str,
 }
 
@@ -23,7 +23,7 @@ impl StaticPod {
         format!("/etc/kubernetes/manifests/{}.yaml", self.name)
     }
 
-    /// The pod with these files in its folder; `values` are what its template wants besides image and checksum.
+    /// The pod with these files in its directory; `values` are what its template wants besides image and checksum.
     pub fn runs(
         &self,
         inputs: &Inputs,
@@ -51,7 +51,7 @@ impl StaticPod {
         parts.push(Part::command(
             format!("Start {name} with it"),
             format!("grep -q 'kk.dev/config-sha256: {checksum}$' {file}"),
-            // Beside its place and then renamed: the kubelet reads the folder at any time.
+            // Beside its place and then renamed: the kubelet reads the directory at any time.
             format!(
                 "sed 's|\\(kk.dev/config-sha256: \\).*|\\1{checksum}|' {file} > /etc/kubernetes/kk-{name}.yaml\n\
                  sync -- /etc/kubernetes/kk-{name}.yaml 2>/dev/null || sync\n\
@@ -80,7 +80,7 @@ impl StaticPod {
     }
 }
 
-/// Of the content of all files, and of what the pod is told itself: when one of them changes, it must be started anew.
+/// Of the content of all files, and of what the pod is told itself: when one of them changes, it must be started again.
 fn checksum(files: &[Part], values: &Map<String, Value>) -> String {
     let settings = if values.is_empty() { String::new() } else { Value::Object(values.clone()).to_string() };
     let texts = files.iter().filter_map(|part| match part {

@@ -30,7 +30,7 @@ pub fn address_gone(cluster: &Cluster) -> Option<Part> {
     endpoint.internal_loadbalancer.is_virtual().then(|| {
         let address = quote(&format!("{}/32", endpoint.address));
         Part::command(
-            "Remove the virtual address",
+            "Remove the virtual IP",
             format!("[ -z \"$(ip -o -4 address show to {address})\" ]"),
             format!(
                 "ip -o -4 address show to {address} | while read -r _ kk_link _; do ip address delete {address} dev \"$kk_link\"; done"

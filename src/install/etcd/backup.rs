@@ -45,7 +45,7 @@ pub(crate) fn pattern(cluster: &Cluster) -> String {
     format!("{}-{}T{}Z.db", quote(&cluster.name), digits(8), digits(6))
 }
 
-/// Where a snapshot of this name lies on its host.
+/// Where a snapshot of this name is on its host.
 pub fn path(cluster: &Cluster, name: &SnapshotName) -> String {
     format!("{}/{}", cluster.spec.etcd.backup_dir.trim_end_matches('/'), name.0)
 }

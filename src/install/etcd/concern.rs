@@ -36,7 +36,7 @@ const EXTERNAL: &str = "for an etcd of type `external`";
 const MEMBERS: &str = "etcd members restart one by one";
 const SNAPSHOTS: &str = "the timer for etcd snapshots is updated";
 
-/// Who runs etcd, as far as a running cluster keeps it for good.
+/// Who runs etcd, as far as a running cluster keeps it permanently.
 const fn runner(external: bool) -> &'static str {
     if external { "external" } else { "kk's own" }
 }
@@ -66,7 +66,7 @@ const FIELDS: &[ClusterField] = &[
     followed("spec.etcd.backupPeriod", SNAPSHOTS),
     followed("spec.etcd.keepBackupNumber", SNAPSHOTS),
     followed("spec.etcd.backupScript", SNAPSHOTS),
-    fixed(DATA.field, ("the new folder would not have its data", MOUNT), MadeWith::Settings, |cluster, _| {
+    fixed(DATA.field, ("the new directory would not have its data", MOUNT), MadeWith::Settings, |cluster, _| {
         (DATA.path)(cluster).to_owned()
     }),
     followed("spec.etcd.heartbeatInterval", MEMBERS),

@@ -45,7 +45,7 @@ pub const SSL: &str = "/etc/ssl/etcd/ssl";
 pub const CERTIFICATES: &[&str] =
     &["/etc/ssl/etcd/ssl/member.pem", "/etc/ssl/etcd/ssl/member-key.pem", "/etc/ssl/etcd/ssl/ca.pem"];
 
-/// How a member finds the others when its data folder is empty. Once it has data, it reads none of this.
+/// How a member finds the others when its data directory is empty. Once it has data, it reads none of this.
 pub enum EtcdStart<'a> {
     /// All members begin together.
     New,
@@ -99,7 +99,7 @@ pub fn install(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     install_release(inputs, host, inputs.component("etcd", host)?)
 }
 
-/// A member takes a release that lies on the way to the bundle's; see [`path::through`].
+/// A member takes a release that is on the way to the bundle's; see [`path::through`].
 pub fn go_through(inputs: &Inputs, host: &Host, version: &str) -> Result<Vec<Step>, InstallError> {
     let arch = &inputs.found(host)?.arch;
     let release = inputs
@@ -159,7 +159,7 @@ pub fn pair(keys: &Keys, host: &Host) -> Result<Vec<Part>, InstallError> {
 
 /// The member's settings as they stand beside a step that starts nothing: who the members are changes with every host
 /// that joins or leaves, and is no reason to restart a member, which has read it once and for all. All other settings
-/// are; where they differ, the last start is forgotten, and the step that starts the member does so anew.
+/// are; where they differ, the last start is forgotten, and the step that starts the member does so again.
 fn settings(inputs: &Inputs, host: &Host, beginning: &EtcdStart) -> Result<[Part; 2], InstallError> {
     let config = config(inputs.cluster, inputs.templates, host, beginning)?;
     let read = Digest::of(what_runs(&config).as_bytes()).hex();

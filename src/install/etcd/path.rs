@@ -100,7 +100,7 @@ pub fn through(running: &[&str], target: &str, carried: &[&str]) -> Result<Vec<S
     }
     match way.is_empty() || newest.minor == running.minor {
         true => Ok(way),
-        // What lies on the way would take the newer ones back.
+        // What is on the way would take the newer ones back.
         false => Err(NoPath::Apart { lowest: running, highest: newest }),
     }
 }

@@ -1,4 +1,4 @@
-//! Putting a snapshot back: every member is made anew from it.
+//! Putting a snapshot back: every member is recreated from it.
 //!
 //! What has been done on a host is recorded there under the name of the restoration, so one that was killed anywhere is
 //! continued by the next run, and a later one of the same snapshot is one of its own. Nothing is removed: the old data
@@ -56,7 +56,7 @@ impl Restore {
     }
 }
 
-/// The snapshot lies on the host, and etcdutl has read all of it. Nothing else is touched.
+/// The snapshot is on the host, and etcdutl has read all of it. Nothing else is touched.
 pub fn upload(restore: &Restore) -> Step {
     let file = restore.file();
     // The hash is there in decimal: etcdutl prints a number.
@@ -127,7 +127,7 @@ pub fn stop_members(restore: &Restore) -> Step {
     Step::new("etcd/restore-stop", "Stop etcd", parts)
 }
 
-/// The member's data is the snapshot's, and the old data lies beside it.
+/// The member's data is the snapshot's, and the old data is beside it.
 pub fn put_back(cluster: &Cluster, host: &Host, restore: &Restore) -> Step {
     let name = format!("before-restore-{}", restore.begun);
     let script = |call: &str, mark: &str| {
@@ -178,7 +178,7 @@ pub fn start_members(cluster: &Cluster, restore: &Restore) -> Step {
     Step::new("etcd/restore-start", "Start etcd", parts)
 }
 
-/// The control plane runs anew and answers. Its kubelet is started anew too: it must not go by pods of another time.
+/// The control plane runs again and answers. Its kubelet is started again too: it must not go by pods of another time.
 pub fn start_api(restore: &Restore) -> Step {
     let start = Part::command(
         "Start the API server, the controller manager and the scheduler",
@@ -198,7 +198,7 @@ pub fn start_api(restore: &Restore) -> Step {
     Step::new("etcd/restore-start-api", "Start the control plane", vec![start, ready])
 }
 
-/// The kubelet of a host without control plane has asked the API server anew.
+/// The kubelet of a host without control plane has asked the API server again.
 pub fn wake_kubelet(restore: &Restore) -> Step {
     let parts = vec![
         private(STATE),

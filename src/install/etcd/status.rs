@@ -44,7 +44,7 @@ pub struct MemberStatus {
     pub raft_term: Option<u64>,
     /// `NOSPACE`, `CORRUPT`.
     pub alarms: Vec<String>,
-    /// The newest snapshot in the host's own folder.
+    /// The newest snapshot in the host's own directory.
     pub last_backup: Option<SnapshotOnHost>,
 }
 

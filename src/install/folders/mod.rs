@@ -1,4 +1,4 @@
-//! Data folders of programs that `kk` installs: marked on their hosts when they are made or first used, and emptied only by
+//! Data directories of programs that `kk` installs: marked on their hosts when they are made or first used, and emptied only by
 //! that mark.
 
 mod foreign_files;
@@ -13,23 +13,23 @@ pub use foreign_files::{foreign_script, left_script, read};
 
 const MARKS: &str = include_str!("marks.sh");
 
-/// The data folder of a program that `kk` installs.
+/// The data directory of a program that `kk` installs.
 #[derive(Debug)]
 pub struct ProgramFolder {
     /// The program: `etcd`. The archive that it came in has the same name.
     pub name: &'static str,
-    /// Where the cluster file names the folder: `spec.etcd.dataDir`.
+    /// Where the cluster file names the directory: `spec.etcd.dataDir`.
     pub field: &'static str,
-    /// The folder, as the cluster file has it.
+    /// The directory, as the cluster file has it.
     pub path: fn(&Cluster) -> &str,
     /// The program's settings, as kk writes them.
     pub settings: &'static str,
-    /// Names that the program, and kk for it, give to what lies in the folder: patterns, as words of a shell.
+    /// Names that the program, and kk for it, give to what is in the directory: patterns, as words of a shell.
     pub names: &'static str,
 }
 
 impl ProgramFolder {
-    /// A script that begins with everything that is known of the folder, and calls a function of `marks.sh`.
+    /// A script that begins with everything that is known of the directory, and calls a function of `marks.sh`.
     fn script(&self, cluster: &Cluster, call: &str) -> String {
         let (name, folder) = (self.name, quote((self.path)(cluster)));
         format!(
@@ -40,7 +40,7 @@ impl ProgramFolder {
     }
 }
 
-/// The folder is there and marked as kk's, unless it holds somebody else's data: then it is used, and never emptied.
+/// The directory is there and marked as kk's, unless it holds somebody else's data: then it is used, and never emptied.
 pub fn marked(cluster: &Cluster, data: &ProgramFolder) -> Part {
     Part::command(
         format!("Mark {} as the data folder of {}", (data.path)(cluster), data.name),
@@ -49,7 +49,7 @@ pub fn marked(cluster: &Cluster, data: &ProgramFolder) -> Part {
     )
 }
 
-/// The folder is marked as kk's with all that lies in it: the cluster that it is for was taken over.
+/// The directory is marked as kk's with all that is in it: the cluster that it is for was taken over.
 pub fn adopted(cluster: &Cluster, data: &ProgramFolder) -> Part {
     Part::command(
         format!("Mark {} as the data folder of {}", (data.path)(cluster), data.name),
@@ -58,7 +58,7 @@ pub fn adopted(cluster: &Cluster, data: &ProgramFolder) -> Part {
     )
 }
 
-/// The same where settings of another installer name the folder; any other folder stays unmarked.
+/// The same where settings of another installer name the directory; any other directory stays unmarked.
 pub fn adopted_of(cluster: &Cluster, data: &ProgramFolder, settings: &str) -> Part {
     let named = format!("grep -qE {} {settings} 2>/dev/null", quote(&format!("^[^#]*[ :]{}/*$", (data.path)(cluster))));
     Part::command(
@@ -68,7 +68,7 @@ pub fn adopted_of(cluster: &Cluster, data: &ProgramFolder, settings: &str) -> Pa
     )
 }
 
-/// The program's data is gone from the folders that are marked. The folders stay, as they are often mount points, and so does what
+/// The program's data is gone from the directories that are marked. The directories stay, as they are often mount points, and so does what
 /// others have put or mounted there.
 pub fn emptied(cluster: &Cluster, data: &ProgramFolder) -> Part {
     Part::command(

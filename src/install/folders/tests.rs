@@ -78,7 +78,7 @@ fn marks(cluster: &Cluster) -> Step {
     Step::new("test/mark", "Mark", all.map(|data| marked(cluster, data)).into())
 }
 
-/// The programs are installed, and their settings name their folders.
+/// The programs are installed, and their settings name their directories.
 fn installed(cluster: &Cluster) -> String {
     let of = |data: &ProgramFolder| {
         let (file, folder) = (data.settings, quote((data.path)(cluster)));
@@ -91,7 +91,7 @@ fn installed(cluster: &Cluster) -> String {
     format!("mkdir -p /var/lib/kk/archives\n{}", [&ETCD, &REGISTRY, &CONTAINERD].map(of).concat())
 }
 
-/// What the programs write, and what others put beside it: files, a link outward, file systems and folders mounted inside.
+/// What the programs write, and what others put beside it: files, a link outward, file systems and directories mounted inside.
 fn filled(folder: &str) -> Step {
     let folder = quote(folder);
     let fill = format!(

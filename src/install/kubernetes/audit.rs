@@ -6,7 +6,7 @@ use crate::digest::Digest;
 use crate::host::part::Part;
 use crate::install::{Inputs, InstallError};
 
-/// Where policies lie on control planes, and where the logs go.
+/// Where policies are on control planes, and where the logs go.
 const POLICIES: &str = "/etc/kubernetes/audit";
 const LOGS: &str = "/var/log/kubernetes/audit";
 
@@ -32,7 +32,7 @@ pub(super) fn args(inputs: &Inputs) -> Result<Vec<(&'static str, String)>, Insta
     ])
 }
 
-/// Folders of the host that API servers see, as kubeadm takes them.
+/// Directories of the host that API servers see, as kubeadm takes them.
 pub(super) fn volumes(inputs: &Inputs) -> Option<Value> {
     let volume = |name: &str, path: &str| json!({ "name": name, "hostPath": path, "mountPath": path, "pathType": "DirectoryOrCreate" });
     let mut policies = volume("audit-policy", POLICIES);

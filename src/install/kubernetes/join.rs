@@ -11,8 +11,8 @@ use crate::install::{Inputs, InstallError, NodeState, config};
 
 const CONFIG: &str = "/etc/kubernetes/kk-join.yaml";
 
-/// kubeadm brings a worker the authority, early, and refuses one that lies there already. It leaves out the folder of static pods, for
-/// which a kubelet then looks every second; a load balancer that arrives with the folder is seen up to 20 seconds later.
+/// kubeadm brings a worker the authority, early, and refuses one that is there already. It leaves out the directory of static pods, for
+/// which a kubelet then looks every second; a load balancer that arrives with the directory is seen up to 20 seconds later.
 const AS_WORKER: &str = "rm -f /etc/kubernetes/pki/ca.crt\nmkdir -p -m 755 /etc/kubernetes/manifests\n";
 
 /// `kubeadm join`, as a control plane or as a worker.

@@ -9,7 +9,7 @@ use crate::install::{endpoint, shell};
 
 /// Kubelets run what stands in their files; asked from a control plane.
 ///
-/// A kubelet of another release may read other pods out of the same files. It starts them anew then, some seconds after it has itself become
+/// A kubelet of another release may read other pods out of the same files. It starts them again then, some seconds after it has itself become
 /// ready, and its node is without its load balancer or its API server meanwhile.
 pub(super) fn run_as_read(hosts: &[&Host], patience: Duration) -> Part {
     let names: Vec<&str> = hosts.iter().map(|host| host.name.as_str()).collect();

@@ -60,7 +60,7 @@ pub fn first_control_plane(inputs: &Inputs, host: &Host) -> Result<Step, Install
 }
 
 /// Any other node: kubeadm brings its static pods and the kubelet's configuration up to date. The kubelet itself is as
-/// before, and reads neither until it is started anew.
+/// before, and reads neither until it is started again.
 pub fn node(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     let version = release(inputs);
     let mut parts =

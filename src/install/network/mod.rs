@@ -1,4 +1,4 @@
-//! The network plugin. Each that `kk` installs is a file of this folder, and a line of [`of`].
+//! The network plugin. Each that `kk` installs is a file of this directory, and a line of [`of`].
 
 pub mod calico;
 pub mod cilium;

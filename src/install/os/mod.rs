@@ -16,7 +16,7 @@ use crate::host::part::Part;
 use crate::host::{Step, quote};
 use crate::yaml::YamlPath;
 
-/// Folder on hosts for what kk itself must remember there.
+/// Directory on hosts for what kk itself must remember there.
 pub const STATE: &str = "/var/lib/kk";
 
 /// The name that a host had before kk gave it one; `kk delete cluster` gives it back.
@@ -250,7 +250,7 @@ mod tests {
     use std::path::Path;
     use std::process::Command;
 
-    /// What the folder's file says after the script has run, which then finds it as it should be.
+    /// What the directory's file says after the script has run, which then finds it as it should be.
     fn kept_from(folder: &Path) -> String {
         let run = |call: &str| {
             let places = format!("kk_cloud={0} kk_instance={0}/instance\n", folder.display());
@@ -272,7 +272,7 @@ mod tests {
         let settings = kept_from(folder.path());
         assert!(settings.ends_with("\npreserve_hostname: true\nmanage_etc_hosts: false\n"), "{settings}");
 
-        // What an instance was told comes before the folder's files.
+        // What an instance was told comes before the directory's files.
         std::fs::create_dir(folder.path().join("instance")).unwrap();
         write("instance/cloud-config.txt", "#cloud-config\nhostname: vm1\nmanage_etc_hosts: true\n");
         let settings = kept_from(folder.path());
@@ -322,7 +322,7 @@ mod tests {
         let log = folder.path().join("log");
         let run = |units: &str, call: &str| {
             let _ = std::fs::remove_file(&log);
-            // A unit whose own file lies in /etc cannot be masked.
+            // A unit whose own file is in /etc cannot be masked.
             let systemctl = format!(
                 "systemctl() {{ case $1 in list-unit-files) printf '{units}' ;; is-enabled) echo enabled ;;\n\
                  *) echo \"$*\" >>{}; [ \"$*\" != 'mask data.swap' ] ;; esac; }}\nswapoff() {{ :; }}\n",

@@ -1,4 +1,4 @@
-//! A copy of the registry in a folder of its host, and back from there.
+//! A copy of the registry in a directory of its host, and back from there.
 //!
 //! The copy holds what the bundles of the site do not have: images that others pushed, and Harbor's projects and accounts.
 
@@ -16,7 +16,7 @@ const DISTRIBUTION: &str = include_str!("backup_distribution.sh");
 /// A terabyte over a slow network share.
 const PATIENCE: Duration = Duration::from_secs(24 * 3600);
 
-/// Copies the registry's images and settings into the folder `to` of its host. Images that the folder has already are not copied
+/// Copies the registry's images and settings into the directory `to` of its host. Images that the directory has already are not copied
 /// again. Nodes pull and others push meanwhile. `name`: tells this run from others.
 pub fn back_up(cluster: &Cluster, to: &str, name: &str) -> Step {
     let script = |call: &str| script(cluster, to, name, call);

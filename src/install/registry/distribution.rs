@@ -34,7 +34,7 @@ pub const DISTRIBUTION: Concern = Concern {
     refuses: certificate::refuses,
     fields: &[fixed(
         DATA.field,
-        ("the new folder would not have its images", MOUNT),
+        ("the new directory would not have its images", MOUNT),
         MadeWith::Settings,
         |cluster, _| (DATA.path)(cluster).to_owned(),
     )],

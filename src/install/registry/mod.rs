@@ -1,4 +1,4 @@
-//! The private registry. Each kind that `kk` installs is a file of this folder, and a line of [`of_kind`].
+//! The private registry. Each kind that `kk` installs is a file of this directory, and a line of [`of_kind`].
 
 mod access;
 mod address;
@@ -153,7 +153,7 @@ pub fn install(inputs: &Inputs, host: &Host) -> Result<Vec<Step>, InstallError> 
     Ok(steps)
 }
 
-/// Whether `certsPath` names nothing of the user's: KubeKey's own files name the folder where it keeps what it generated.
+/// Whether `certsPath` names nothing of the user's: KubeKey's own files name the directory where it keeps what it generated.
 pub fn is_generated(name: &str, auth: &RegistryAuth) -> bool {
     ["", &format!("/etc/docker/certs.d/{name}")].contains(&auth.certs_path.as_str())
 }
@@ -166,7 +166,7 @@ pub struct PlacedImage {
     pub place: RegistryPath,
 }
 
-/// Where an image of the bundle lies in the registry: the name of its source registry becomes the first folder, so
+/// Where an image of the bundle is in the registry: the name of its source registry becomes the first directory, so
 /// images of the same name from two registries stay apart.
 ///
 /// `registry.k8s.io/pause:3.10.1` → `registry.k8s.io/pause:3.10.1`, `reg.example:5000/web:1` → `reg.example-5000/web:1`; an image whose source is the private registry's own
@@ -179,8 +179,8 @@ fn repository(registry: &str, reference: &str) -> String {
     }
 }
 
-/// All places of an image in the registry of a cluster: [`repository`], and those that the cluster file gives it besides. They lie in
-/// the folder that the registry's name ends with, if it has one.
+/// All places of an image in the registry of a cluster: [`repository`], and those that the cluster file gives it besides. They are in
+/// the directory that the registry's name ends with, if it has one.
 ///
 /// # Errors
 /// The cluster file gives it a name that no registry accepts.
@@ -242,7 +242,7 @@ pub fn each_once(placed: Vec<(&Image, RegistryPath)>) -> Result<Vec<PlacedImage>
     if clashes.is_empty() { Ok(once) } else { Err(clashes) }
 }
 
-/// The folder of a source registry's images: its name, as a repository can have it. Of separators there is one at a time
+/// The directory of a source registry's images: its name, as a repository can have it. Of separators there is one at a time
 /// in Harbor's projects.
 pub fn folder(source: &str) -> String {
     let mut folder = source.replace([':', '[', ']'], "-");

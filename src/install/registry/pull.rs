@@ -43,7 +43,7 @@ pub(super) fn service(inputs: &Inputs, host: &Host) -> Result<Vec<Part>, Install
     ])
 }
 
-/// The service uses the certificate that lies there. A registry that an older kk installed has no such service yet.
+/// The service uses the certificate that is there. A registry that an older kk installed has no such service yet.
 pub fn renewed(cluster: &Cluster) -> Vec<Part> {
     let parts = [restart::restart_unit(UNIT, CERTIFICATES), listening(cluster.spec.registry.pull.port)];
     let where_installed = |part| match part {

@@ -37,7 +37,7 @@ pub enum HelmHome {
 impl HelmHome {
     pub const ALL: [Self; 2] = [Self::Platform, Self::Applications];
 
-    /// The folder on control planes.
+    /// The directory on control planes.
     pub const fn folder(self) -> &'static str {
         match self {
             Self::Platform => "/etc/kubernetes/kk",

@@ -10,7 +10,7 @@ use crate::chart::folder::archive;
 /// Why manifests cannot become a chart.
 #[derive(Debug, thiserror::Error)]
 pub enum PackedObjectsError {
-    #[error("it is no YAML: {reason}")]
+    #[error("invalid YAML: {reason}")]
     Yaml { reason: String },
     #[error("it cannot be packed")]
     Pack(#[from] io::Error),

@@ -5,7 +5,7 @@ use crate::host::quote;
 use crate::install::kubernetes::{ADMIN_CONF, KUBECTL};
 use crate::install::shell;
 
-/// kubectl, Helm and a folder: on a control plane, or on the machine where `kk` runs.
+/// kubectl, Helm and a directory: on a control plane, or on the machine where `kk` runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tools {
     /// With its flags; text of the shell.

@@ -40,7 +40,7 @@ fn kubeadm(renewal: &Renewal, host: &Host, due: &DueCertificate) -> Part {
     Part::command(format!("Renew {}", due.name), due.is_replaced(), script)
 }
 
-/// The static pods use what lies there, and the API server shows it.
+/// The static pods use what is there, and the API server shows it.
 pub fn restart(renewal: &Renewal, host: &Host) -> Step {
     let mut parts: Vec<Part> = [(APISERVER, TRUSTED), (CONTROLLER_MANAGER, TRUSTED), (SCHEDULER, &[])]
         .iter()

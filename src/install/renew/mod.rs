@@ -23,7 +23,7 @@ pub struct Renewal<'a> {
     pub keys: &'a Keys,
     /// The certificates that are looked after; others are left alone.
     pub names: &'a BTreeSet<CertificateName>,
-    /// Host → what is made anew there.
+    /// Host → what is recreated there.
     pub due: &'a BTreeMap<String, Vec<DueCertificate>>,
     /// Host → the new pair of its kubelet.
     pub kubelets: &'a BTreeMap<String, Pair>,
@@ -31,7 +31,7 @@ pub struct Renewal<'a> {
     pub stamp: &'a str,
 }
 
-/// A file on a host whose certificate is made anew.
+/// A file on a host whose certificate is recreated.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DueCertificate {
     pub name: CertificateName,

@@ -80,13 +80,13 @@ impl TemplateFormat {
                 Ok(value.to_owned())
             }
             (Self::Yaml, ValuePosition::Bare | ValuePosition::Flow) => {
-                Err("the value needs quotes, and is a part of a text without; put the whole text in double quotes")
+                Err("the value needs quotes, but is part of an unquoted string; put the whole string in double quotes")
             }
             (Self::Yaml, ValuePosition::Single) => as_it_is(&value.replace('\'', "''")),
             (Self::Haproxy, ValuePosition::Bare) => Ok(haproxy_word(value)),
             (Self::Haproxy, ValuePosition::Double) => Ok(haproxy_escaped(value)),
             (Self::Toml | Self::Haproxy, ValuePosition::Single) if value.contains('\'') => {
-                Err("the value has a single quote in it, and stands between single quotes; use double quotes")
+                Err("the value contains a single quote and is used between single quotes; use double quotes")
             }
             _ => as_it_is(value),
         }
@@ -113,7 +113,7 @@ fn escaped(value: &str, special: &[char]) -> String {
 fn as_it_is(value: &str) -> Result<String, &'static str> {
     let breaks = |letter: char| letter.is_control() || matches!(letter, '\u{2028}' | '\u{2029}' | '\u{feff}');
     match value.contains(breaks) || value.ends_with('\\') {
-        true => Err("the value has letters in it that cannot be written there"),
+        true => Err("the value contains characters that are not allowed there"),
         false => Ok(value.to_owned()),
     }
 }

@@ -29,7 +29,7 @@ pub type OpenEntry<'a> = dyn Fn(&str) -> io::Result<Box<dyn Read + Send>> + Send
 pub struct AddonFiles<'a> {
     inventory: &'a Inventory,
     open: &'a OpenEntry<'a>,
-    /// Paths in it are relative to its folder.
+    /// Paths in it are relative to its directory.
     cluster: &'a Cluster,
     folder: PathBuf,
     /// Who may see the pages of monitoring; not needed to find images.
@@ -178,7 +178,7 @@ impl<'a> AddonFiles<'a> {
         Ok(bytes)
     }
 
-    /// A chart's archive or folder beside the cluster file.
+    /// A chart's archive or directory beside the cluster file.
     fn on_disk(&self, path: &Path) -> Result<Vec<u8>, JobError> {
         if path.is_dir() {
             let wrong = |error| JobError::new(Kind::File, format!("{} is not a chart", path.display())).because(error);
@@ -204,7 +204,7 @@ fn text(path: &Path, bytes: Vec<u8>) -> Result<String, JobError> {
         .map_err(|error| JobError::new(Kind::File, format!("{} cannot be read", path.display())).because(error))
 }
 
-/// The manifests of a folder, by name, not of the folders in it: what `kubectl apply -f FOLDER` takes.
+/// The manifests of a directory, by name, not of the directories in it: what `kubectl apply -f FOLDER` takes.
 fn manifests_in(folder: &Path) -> Result<Vec<String>, JobError> {
     if documents::is_for_kustomize(folder) {
         let folder = folder.display();

@@ -64,7 +64,7 @@ pub async fn add(
         let guessed: BTreeSet<String> = guessed.collect();
         return Err(JobError::new(
             Kind::Internal,
-            "helm cannot be run here, so kk cannot tell which images the charts need",
+            "helm cannot run on this machine, so the images of the charts cannot be determined",
         )
         .because(error)
         .details(guessed.into_iter().map(|image| format!("{image} (default values or manifests name it)")))

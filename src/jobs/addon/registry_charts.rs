@@ -17,7 +17,7 @@ use crate::oci::Reference;
 /// Archives by the address of their chart; see [`address`].
 pub type RegistryCharts = BTreeMap<String, Vec<u8>>;
 
-/// Where a chart lies in a registry.
+/// Where a chart is in a registry.
 pub fn address(chart: &AddonChart) -> String {
     format!("{}/{}:{}", chart.repo.trim_end_matches('/').trim_start_matches("oci://"), chart.name, tag(&chart.version))
 }

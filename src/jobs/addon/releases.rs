@@ -41,7 +41,7 @@ pub fn releases(cluster: &Cluster, files: &AddonFiles<'_>) -> Result<Vec<Release
         if let Some(source) = &addon.sources.chart {
             let chart = files.chart(source)?.ok_or_else(|| {
                 let version = if source.version.is_empty() { "" } else { &source.version };
-                let message = format!("the bundle holds no chart {} {version}", source.name);
+                let message = format!("the bundle does not contain the chart {} {version}", source.name);
                 JobError::new(Kind::Bundle, format!("{}, which addon {} is", message.trim_end(), addon.name))
                     .hint("name it in charts of the manifest, and export the bundle again")
             })?;

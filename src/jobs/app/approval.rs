@@ -18,7 +18,7 @@ pub fn approved(cluster: &Cluster, intent: &Intent) -> Result<Option<PublicKey>,
         Intent::Show | Intent::Save(_) => return Ok(None),
         _ if keys.is_empty() => return Ok(None),
         Intent::Run => {
-            let message = format!("{} asks for approval of this change; nothing was changed", cluster.path.display());
+            let message = format!("{} requires approval of this change; nothing was changed", cluster.path.display());
             return Err(JobError::new(Kind::Preflight, message)
                 .hint("save the plan with --save-plan plan.json, have it signed, and run it with --plan plan.json")
                 .hint(HOW));
@@ -39,7 +39,7 @@ pub fn approved(cluster: &Cluster, intent: &Intent) -> Result<Option<PublicKey>,
     let signer = signature.signer();
     // The name that the site gives the key says more than its fingerprint.
     let known = keys.iter().filter_map(|line| PublicKey::parse(line).ok()).find(|key| key.is(signer));
-    known.map(Some).ok_or_else(|| refused(format!("{signer} is none of spec.approval.keys")))
+    known.map(Some).ok_or_else(|| refused(format!("{signer} is not in spec.approval.keys")))
 }
 
 const HOW: &str = "the approver signs it with ssh-keygen -Y sign -n kk-plan -f KEY plan.json";

@@ -64,7 +64,7 @@ impl Bundled {
 
 fn read(bundle: &Bundle<Verified>, path: &str, limit: u64) -> Result<String, JobError> {
     disk::decode(bytes(bundle, path, limit)?)
-        .map_err(|error| JobError::new(Kind::Bundle, format!("{path} of the bundle is no text")).because(error))
+        .map_err(|error| JobError::new(Kind::Bundle, format!("{path} of the bundle is not text")).because(error))
 }
 
 fn bytes(bundle: &Bundle<Verified>, path: &str, limit: u64) -> Result<Vec<u8>, JobError> {

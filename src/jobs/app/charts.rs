@@ -32,7 +32,7 @@ pub async fn refuse_other_registries(
             Ok(output) => output.complaint(),
             Err(error) => error.to_string(),
         };
-        let message = format!("kk cannot tell which images the chart {} names: {said}", chart.name);
+        let message = format!("cannot determine the images of the chart {}: {said}", chart.name);
         events.emit(Event::Warning { message });
     }
     if others.is_empty() {

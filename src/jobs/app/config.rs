@@ -98,7 +98,7 @@ fn answer(setting: &Setting, folder: &Path, ask: &AskAnswer) -> Option<String> {
             true if folder.join(&text).is_file() => None,
             true => Some(say!("there is no file {text}", "没有文件 {text}")),
             false => unfit(setting, &text)
-                .map(|reason| language::message(&format!("the answer to {} {reason}", setting.name)).into_owned()),
+                .map(|reason| language::message(&format!("the value of {} {reason}", setting.name)).into_owned()),
         };
         match trouble {
             None => return Some(text),

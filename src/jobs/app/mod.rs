@@ -77,7 +77,7 @@ pub(super) fn refuse_name(name: &str) -> Result<(), JobError> {
         return Ok(());
     }
     let hint = format!("lower-case letters, digits and \"-\", at most {LONGEST_NAME} of them");
-    Err(JobError::new(Kind::Usage, format!("{name:?} cannot be the name of an application")).hint(hint))
+    Err(JobError::new(Kind::Usage, format!("invalid application name {name:?}")).hint(hint))
 }
 
 /// The services that were named, or all that are known.

@@ -49,9 +49,9 @@ impl AppRegistryOptions {
             if !push && self.keep_names {
                 return Ok(Images::default());
             }
-            let message = "name the registry that the cluster's nodes pull from: --registry HOST[:PORT][/FOLDER]";
+            let message = "name the registry that the cluster's nodes pull from: --registry HOST[:PORT][/PATH]";
             return Err(JobError::new(Kind::Usage, message)
-                .hint("--skip-push-images and --keep-image-names do without one: every node has the images then"));
+                .hint("no registry is needed with --skip-push-images and --keep-image-names, if every node already has the images"));
         };
         let (access, naming) = registry.resolve(false, events)?;
         let images = naming.places(&inventory.images.iter().collect::<Vec<_>>())?;

@@ -165,7 +165,7 @@ fn refuse_other_product(header: &Header, version: &Version) -> Result<(), JobErr
     let (found, wanted) = (printable::value(&header.product), &version.record.product);
     Err(JobError::new(
         Kind::File,
-        format!("the backup is of the product {found}, not of {wanted}; nothing was changed"),
+        format!("the backup belongs to the product {found}, not to {wanted}; nothing was changed"),
     ))
 }
 

@@ -62,7 +62,7 @@ pub fn with_values(
                 .to_string()
         } else {
             unfit(setting, value)
-                .map_or(Ok(value.clone()), |reason| Err(usage(format!("the answer to {name} {reason}"))))?
+                .map_or(Ok(value.clone()), |reason| Err(usage(format!("the value of {name} {reason}"))))?
         };
         text = Some(answers::replace(text.as_deref().unwrap_or_default(), setting, &value));
     }
@@ -128,8 +128,7 @@ pub fn complete(
     unanswered.retain(|setting| !(setting.secret && matches!(fallback, Fallback::Running(_))));
     if !unanswered.is_empty() {
         let questions = unanswered.iter().map(|one| format!("{}: {}", one.name, answers::question(one)));
-        let message =
-            format!("{} does not answer all questions of the application; nothing was changed", path.display());
+        let message = format!("{} lacks required settings of the application; nothing was changed", path.display());
         return Err(JobError::new(Kind::File, message)
             .details(questions)
             .hint("kk app config asks these questions, and writes the file"));

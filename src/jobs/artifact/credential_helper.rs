@@ -38,7 +38,7 @@ struct StoredLogin {
 pub(super) fn ask(helper: &str, registry: &str) -> HelperAnswer {
     // A name and no path: the configuration says which of the installed helpers it is.
     if !helper.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte)) {
-        return HelperAnswer::Failed("is not the name of a program".into());
+        return HelperAnswer::Failed("is not the name of a binary".into());
     }
     let command = Command::new(format!("docker-credential-{helper}"))
         .arg("get")

@@ -142,7 +142,7 @@ fn room_for(store: &Store, contents: Vec<ExpectedContent>) -> Result<(), JobErro
     }
     let (needed, free, root) = (quantity::bytes(needed), quantity::bytes(free), store.root().display());
     Err(JobError::new(Kind::Internal, format!("the bundle needs {needed} in the store, and {root} has {free} left"))
-        .hint("free some space there, remove bundles with kk artifact store prune, or name another place with --store"))
+        .hint("free some space there, remove bundles with kk artifact store prune, or choose another directory with --store"))
 }
 
 /// A store while it is filled, from several threads.

@@ -18,7 +18,7 @@ use crate::jobs::{JobError, Kind, files};
 pub struct JoinOptions {
     /// The parts; see [`open_bundle::open_bundle`].
     pub bundle: Vec<PathBuf>,
-    /// The file to write; where none is named, the bundle's own name in the current folder.
+    /// The file to write; where none is named, the bundle's own name in the current directory.
     pub output: Option<PathBuf>,
     /// Replace an output that exists.
     pub overwrite: bool,

@@ -111,7 +111,7 @@ impl Logins {
 
     fn warn(&self, what: String) {
         if self.told.lock().unwrap_or_else(PoisonError::into_inner).insert(what.clone()) {
-            self.events.emit(Event::Warning { message: format!("{what}. Its logins are not used.") });
+            self.events.emit(Event::Warning { message: format!("{what}. Its credentials are not used.") });
         }
     }
 }
@@ -195,8 +195,8 @@ mod tests {
         assert_eq!(found(&logins, "ghcr.io"), None);
         let told = warnings.0.lock().unwrap().join("\n").replace(&path.display().to_string(), "FILE");
         insta::assert_snapshot!(told, @"
-        FILE:1:28 cannot be understood. Its logins are not used.
-        FILE names docker-credential-kk-none, which is not installed. Its logins are not used.
+        FILE:1:28 cannot be understood. Its credentials are not used.
+        FILE names docker-credential-kk-none, which is not installed. Its credentials are not used.
         ");
     }
 }

@@ -174,7 +174,7 @@ fn dnf(repository: &Path, names: &BTreeSet<String>) -> Result<(), JobError> {
     run(Command::new("createrepo_c").arg("--quiet").arg(repository), "install createrepo_c").map(drop)
 }
 
-/// Every file below a folder, sorted by its path.
+/// Every file below a directory, sorted by its path.
 fn members(root: &Path) -> io::Result<Vec<RepositoryFile>> {
     let (mut found, mut folders) = (Vec::new(), vec![root.to_owned()]);
     while let Some(folder) = folders.pop() {

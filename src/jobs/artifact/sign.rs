@@ -71,7 +71,7 @@ impl Signer {
     }
 }
 
-/// Signs a bundle. Its first entries are written anew, all others are copied as they are, and the copy is verified before it
+/// Signs a bundle. Its first entries are written again, all others are copied as they are, and the copy is verified before it
 /// takes its place.
 pub fn run(options: &SignOptions, events: &Events) -> Result<Signed, JobError> {
     let output = options.output.as_ref();
@@ -92,7 +92,7 @@ pub fn run(options: &SignOptions, events: &Events) -> Result<Signed, JobError> {
     let signer = Signer::read(&options.signing)?;
     let signature = signer.sign(bundle.inventory_bytes())?;
     let path = files::look_at_output(place.as_deref().unwrap_or(bundle.path()))?.path;
-    files::refuse_full(&path, "the signed copy has", bundle.size(), "name another place with -o")?;
+    files::refuse_full(&path, "the signed copy has", bundle.size(), "choose another path with -o")?;
     let title = "Sign and verify the bundle".to_owned();
     let started = Instant::now();
     events.emit(Event::PhaseStarted { name: "sign-bundle".into(), title: title.clone() });

@@ -24,7 +24,7 @@ pub struct SplitOptions {
     pub size: u64,
     /// Numbers of the parts to write; empty for all.
     pub only: Vec<u32>,
-    /// The folder to write to; beside the bundle where none is named.
+    /// The directory to write to; beside the bundle where none is named.
     pub output: Option<PathBuf>,
 }
 
@@ -118,7 +118,7 @@ fn folder(options: &SplitOptions) -> PathBuf {
     options.output.clone().unwrap_or_else(|| beside.to_owned())
 }
 
-/// Parts of the same bundle are written anew; every other file stays what it is.
+/// Parts of the same bundle are written again; every other file stays what it is.
 fn refuse_foreign_files(wanted: &[WrittenPart], set: &PartsHeader) -> Result<(), JobError> {
     for part in wanted {
         let path = &part.path;
@@ -131,8 +131,10 @@ fn refuse_foreign_files(wanted: &[WrittenPart], set: &PartsHeader) -> Result<(),
             }
         };
         if !ours {
-            let message = format!("{} exists and is no part of this bundle", path.display());
-            return Err(JobError::new(Kind::Declined, message).hint("name another folder with -o, or remove that file"));
+            let message = format!("{} exists and is not a part of this bundle", path.display());
+            return Err(
+                JobError::new(Kind::Declined, message).hint("name another directory with -o, or remove that file")
+            );
         }
     }
     Ok(())
@@ -141,11 +143,11 @@ fn refuse_foreign_files(wanted: &[WrittenPart], set: &PartsHeader) -> Result<(),
 /// Says so before anything is written rather than in the middle of it.
 fn room_for(wanted: &[WrittenPart], folder: &Path) -> Result<(), JobError> {
     if !folder.is_dir() {
-        return Err(JobError::new(Kind::Usage, format!("{} is not a folder to write parts to", folder.display())));
+        return Err(JobError::new(Kind::Usage, format!("{} is not a directory to write parts to", folder.display())));
     }
     let sizes = |path: &Path| fs::metadata(path).map_or(0, |metadata| metadata.len());
     let needed: u64 = wanted.iter().map(|part| part.size).sum();
-    // What is there already is replaced part by part, so that one part of it lies there twice at most.
+    // What is there already is replaced part by part, so that one part of it is there twice at most.
     let largest = wanted.iter().map(|part| part.size.min(sizes(&part.path))).max().unwrap_or(0);
     let there: u64 = wanted.iter().map(|part| part.size.min(sizes(&part.path))).sum();
     let needed = needed - there + largest;
@@ -157,12 +159,16 @@ fn room_for(wanted: &[WrittenPart], folder: &Path) -> Result<(), JobError> {
     let (needed, free) = (quantity::bytes(needed), quantity::bytes(free));
     let message = format!("the parts need {needed}, and {} has {free} left", folder.display());
     Err(JobError::new(Kind::Internal, message)
-        .hint("name a folder on another disk with -o, or write some parts at a time: --only 1-3"))
+        .hint("name a directory on another disk with -o, or write some parts at a time: --only 1-3"))
 }
 
 fn unwritten(error: PartWriteError) -> JobError {
     let too_large =
         matches!(&error, PartWriteError::Write { source, .. } if source.kind() == std::io::ErrorKind::FileTooLarge);
     let report = JobError::new(Kind::Internal, error.to_string());
-    if too_large { report.hint("this medium does not take files of that size; name a smaller --size") } else { report }
+    if too_large {
+        report.hint("this medium does not support files of that size; use a smaller --size")
+    } else {
+        report
+    }
 }

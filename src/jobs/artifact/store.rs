@@ -54,7 +54,7 @@ pub fn list(place: &TargetStore) -> Result<Vec<KeptBundle>, JobError> {
 }
 
 /// Keeps the newest bundles and removes the others, with every content that no kept bundle needs. What a site's hosts run, and
-/// what they ran before, stays whatever was imported since: hosts are added, mended and brought back from it.
+/// what they ran before, stays whatever was imported since: hosts are added, fixed and brought back from it.
 pub fn prune(place: &TargetStore, keep: usize, confirm: &dyn Fn(&str) -> bool) -> Result<Removed, JobError> {
     let (root, site) = import::store_of(place)?;
     let site = site.or_else(|| Site::of_store(&root));
@@ -135,7 +135,7 @@ mod tests {
         ] {
             site.delivered(&inventory(name), None, result, &[]).unwrap();
         }
-        // By the cluster file, and by the folder that is the site's store.
+        // By the cluster file, and by the directory that is the site's store.
         prune(&place, 1, &|question| question.contains("first") && !question.contains("second")).unwrap();
         assert_eq!(left(&place), ["second", "third", "sixth"]);
         let by_folder = TargetStore::Folder(site.bundle_store());

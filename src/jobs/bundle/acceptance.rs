@@ -122,7 +122,7 @@ impl Demand {
             let found = release.map_or("has no release number".into(), |release| format!("is release {release}"));
             let message = format!("the bundle {name} {found}, and release {highest} was accepted at this site before");
             return Err(JobError::new(Kind::Bundle, message)
-                .hint("an old bundle may bring back faults that were fixed; --allow-downgrade accepts it anyway"));
+                .hint("an old bundle may reintroduce bugs that were fixed; --allow-downgrade accepts it anyway"));
         }
         Ok(AcceptedBundle { accepted, name, release })
     }

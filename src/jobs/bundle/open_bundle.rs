@@ -28,7 +28,7 @@ pub struct GatheredBundles {
     behind: Vec<BundleLocation>,
 }
 
-/// Opens the bundle that lies in these files or folders: one file, or the parts of one bundle.
+/// Opens the bundle that is in these files or directories: one file, or the parts of one bundle.
 pub fn open_bundle(paths: &[PathBuf]) -> Result<Bundle<Unverified>, JobError> {
     Ok(open(paths, &Demand::default(), &event::silent())?.bundle)
 }
@@ -66,7 +66,7 @@ impl GatheredBundles {
     }
 }
 
-/// The bundles that lie in these files and folders. Parts of others that lie beside them are told of and left alone.
+/// The bundles that are in these files and directories. Parts of others that are beside them are told of and left alone.
 pub fn sources(paths: &[PathBuf], events: &Events) -> Result<Vec<BundleLocation>, JobError> {
     let found =
         parts::find(paths).map_err(|error| JobError::new(Kind::Bundle, error.to_string()).hint(error.hint()))?;
@@ -104,7 +104,7 @@ pub fn open_source(
 /// The one thing that matters of a file that ends too early.
 fn cut_off(path: &Path, cut: TruncatedBundle) -> JobError {
     let (least, missing) = (if cut.exactly { "" } else { "at least " }, quantity::bytes(cut.missing));
-    let message = format!("the bundle {} is cut off: {least}{missing} are missing at its end", path.display());
+    let message = format!("the bundle {} is truncated: {least}{missing} are missing at its end", path.display());
     JobError::new(Kind::Bundle, message).hint("Copy it again, and check that the medium has enough space.")
 }
 
@@ -112,7 +112,7 @@ fn cut_off(path: &Path, cut: TruncatedBundle) -> JobError {
 pub fn incomplete(error: &Incomplete) -> JobError {
     let mut report = JobError::new(Kind::Bundle, error.to_string());
     if !error.missing.is_empty() {
-        report = report.hint("name the folders of all media with -a, once each");
+        report = report.hint("name the directories of all media with -a, once each");
     }
     report.hint(format!("write lost parts again on the connected side: {}", error.remedy()))
 }

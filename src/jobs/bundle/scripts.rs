@@ -46,7 +46,7 @@ fn material(cluster: &Cluster, inventory: &Inventory, path: &str) -> Result<Mate
         JobError::new(Kind::File, format!("{path}, which a script of {} needs, {reason}", cluster.path.display()))
             .hint("put it beside the cluster file, or name it in files of the manifest and export the bundle again")
     };
-    let name = Path::new(path).file_name().and_then(|name| name.to_str()).ok_or_else(|| unusable("is no file"))?;
+    let name = Path::new(path).file_name().and_then(|name| name.to_str()).ok_or_else(|| unusable("is not a file"))?;
     let inside = format!("files/{path}");
     let carried = inventory.files.iter().find(|file| file.entry.path == path || file.entry.path == inside);
     let here = cluster.path.parent().unwrap_or(Path::new("")).join(path);

@@ -191,7 +191,7 @@ fn refuse_leftovers(after: &Expiry, names: &BTreeSet<CertificateName>) -> Result
             left.push(format!("{}: {} is not valid", row.place(), row.file));
         }
     }
-    // Whether a program runs was waited for on the hosts; one that starts anew just now is no trouble.
+    // Whether a program runs was waited for on the hosts; one that starts again just now is no trouble.
     let older = [CertificateUse::BeganBefore, CertificateUse::OtherShown];
     for row in after.unused().into_iter().filter(|row| older.contains(&row.used) && named(&row.name)) {
         left.push(format!("{}: the running service does not use {}", row.place(), row.file));
@@ -226,7 +226,7 @@ pub fn stamp() -> Result<String, JobError> {
         .map_err(|source| JobError::internal("cannot write the time", source))
 }
 
-/// What is made anew on hosts: of the certificates that are `asked` for those that are `old`. What the operator keeps is
+/// What is recreated on hosts: of the certificates that are `asked` for those that are `old`. What the operator keeps is
 /// placed as it is kept.
 ///
 /// # Errors

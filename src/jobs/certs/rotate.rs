@@ -136,12 +136,12 @@ struct RotationWork<'a> {
 }
 
 impl RotationWork<'_> {
-    /// What lies on the hosts. One look serves the end of a pass and the plan of the next one.
+    /// What is on the hosts. One look serves the end of a pass and the plan of the next one.
     async fn look(&self) -> Vec<expiry::HostCertificates> {
         site_certificates::hosts(self.cluster, &self.connected.hosts, &BTreeMap::new(), &self.connected.connect).await
     }
 
-    /// What makes the pass hold, from what lies on the hosts.
+    /// What makes the pass hold, from what is on the hosts.
     fn plan(&self, rotation: &Rotation, keys: &Keys, seen: &[expiry::HostCertificates]) -> Result<Plan, JobError> {
         let (names, due) = (rotation.names(), due(rotation, keys, seen)?);
         let kubelets = renew::kubelets(keys, &due)?;
@@ -205,7 +205,7 @@ fn due(
 }
 
 /// Before the next pass, nothing may be left of what this one does away with: a kubelet may have had its certificate
-/// renewed by a controller manager that had not begun anew yet.
+/// renewed by a controller manager that had not begun again yet.
 fn refuse_leftovers(rotation: &Rotation, keys: &Keys, seen: &[expiry::HostCertificates]) -> Result<(), JobError> {
     let due = due(rotation, keys, seen)?;
     if due.is_empty() {

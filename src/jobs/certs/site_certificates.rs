@@ -53,7 +53,7 @@ pub fn own(cluster: &Cluster, site: &Site) -> Vec<OwnCertificate> {
 fn embedded(path: &Path) -> Result<Certificate, String> {
     match ApiAccess::read(path).map_err(|error| error.to_string())?.login {
         ApiLogin::Certificate { chain_pem, .. } => read_pem(&chain_pem).map_err(|error| error.to_string()),
-        ApiLogin::Token(_) => Err("it holds no certificate".into()),
+        ApiLogin::Token(_) => Err("it contains no certificate".into()),
     }
 }
 

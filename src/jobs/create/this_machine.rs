@@ -23,7 +23,7 @@ pub const FILE: &str = "cluster.yaml";
 const BUNDLE: &str = "kubekey-artifact.tar.gz";
 /// The name of a machine that has none by which others could call it.
 const UNNAMED: &str = "node1";
-/// So many files of the folder are looked at for one that is a cluster file.
+/// So many files of the directory are looked at for one that is a cluster file.
 const LOOKED_AT: usize = 200;
 
 /// What the command line says about the cluster, for lack of a file.
@@ -74,7 +74,7 @@ pub async fn prepare(
     }
     let inventory = open_bundle::open_bundle(&bundle)?.inventory().clone();
     let facts = facts::gather(&LocalShell::new("this machine")).await.map_err(|source| {
-        JobError::new(Kind::Host, "this machine cannot be looked at; nothing was changed").because(source)
+        JobError::new(Kind::Host, "this machine cannot be inspected; nothing was changed").because(source)
     })?;
     let machine = choose(wishes, &facts, here::is_container(), &inventory)?;
     let text = machine.text(FILE);
@@ -101,7 +101,8 @@ fn written_before(file: &Path) -> Result<Option<Cluster>, JobError> {
             false => Err(name_it(file)),
         };
     }
-    let entries = std::fs::read_dir(".").map_err(|source| JobError::internal("this folder cannot be read", source))?;
+    let entries =
+        std::fs::read_dir(".").map_err(|source| JobError::internal("this directory cannot be read", source))?;
     let mut yaml: Vec<PathBuf> = entries
         .filter_map(|entry| Some(PathBuf::from(entry.ok()?.file_name())))
         .filter(|path| path.extension().is_some_and(|extension| extension == "yaml" || extension == "yml"))
@@ -118,8 +119,8 @@ fn written_before(file: &Path) -> Result<Option<Cluster>, JobError> {
 
 fn name_it(file: &Path) -> JobError {
     let file = file.display();
-    JobError::new(Kind::Usage, format!("name the cluster file with -f: this folder has {file}"))
-        .hint("to install a cluster on this machine alone, run the command without -f in an empty folder")
+    JobError::new(Kind::Usage, format!("name the cluster file with -f: this directory has {file}"))
+        .hint("to install a cluster on this machine alone, run the command without -f in an empty directory")
 }
 
 fn no_bundle() -> JobError {
@@ -156,7 +157,7 @@ fn refuse_other_wishes(wishes: &NewClusterChoices, cluster: &Cluster) -> Result<
     if differences.is_empty() {
         return Ok(());
     }
-    let message = format!("{} of an earlier run says something else than the command line", cluster.path.display());
+    let message = format!("{} of an earlier run conflicts with the command line", cluster.path.display());
     Err(JobError::new(Kind::Usage, message)
         .details(differences)
         .hint("change the file instead, and run the command without these flags"))
@@ -249,10 +250,10 @@ fn version(wishes: &NewClusterChoices, inventory: &Inventory) -> Result<String, 
     }
     match inventory.versions("kubeadm").as_slice() {
         [only] => Ok((*only).to_owned()),
-        [] => Err(JobError::new(Kind::Bundle, "the bundle holds no Kubernetes")),
+        [] => Err(JobError::new(Kind::Bundle, "the bundle does not contain Kubernetes")),
         several => Err(JobError::new(
             Kind::Usage,
-            format!("the bundle holds several versions of Kubernetes: {}", several.join(", ")),
+            format!("the bundle contains several Kubernetes versions: {}", several.join(", ")),
         )
         .hint("choose one with --with-kubernetes")),
     }

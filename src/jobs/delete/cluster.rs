@@ -18,7 +18,7 @@ pub struct DeleteClusterOptions {
     pub cluster_file: PathBuf,
     /// The registry too.
     pub all: bool,
-    /// The folder that the cluster was made from is lost.
+    /// The directory that the cluster was made from is lost.
     pub site_lost: bool,
     pub change: ChangeOptions,
 }
@@ -42,7 +42,7 @@ pub async fn run(options: DeleteClusterOptions, events: Events) -> Result<Delete
     let site = Site::open(&cluster)?;
     let lock = site.lock(COMMAND)?;
     let hosts = site.connect(&cluster, &change.connect, &events).await?;
-    // Nothing is planned from them; but what an earlier run has left at work would make anew what is removed here.
+    // Nothing is planned from them; but what an earlier run has left at work would make again what is removed here.
     let whose = if options.site_lost { AllowedHosts::OfLostSite } else { AllowedHosts::Own };
     let connected = Claim { whose, ..Claim::of(&cluster, change) }.take(site, lock, hosts, &events).await?;
     let plan = plan::remove(&cluster, options.all);
@@ -77,7 +77,7 @@ fn warning(cluster: &Cluster, all: bool) -> String {
         );
     }
     let mut text = format!(
-        "This removes cluster {} for good:\n  Kubernetes, containerd and every pod on {}\n  etcd with all its data on {}\n",
+        "This removes cluster {} permanently:\n  Kubernetes, containerd and every pod on {}\n  etcd with all its data on {}\n",
         cluster.name,
         names(cluster.nodes()),
         names(cluster.hosts_of(Role::Etcd)),

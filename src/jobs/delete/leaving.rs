@@ -69,7 +69,7 @@ pub async fn pods(lead: &str, node: &str, hosts: &Hosts) -> Result<Vec<PodOnNode
     }
 }
 
-/// Names what is left in folders that kk has used. `registry`: the registry has gone too.
+/// Names what is left in directories that kk has used. `registry`: the registry has gone too.
 pub async fn tell_remains(cluster: &Cluster, gone: &[&Host], registry: bool, hosts: &Hosts, events: &Events) {
     let asked = gone.iter().filter_map(|host| {
         let machine = hosts.get(&host.name)?;
@@ -83,7 +83,7 @@ pub async fn tell_remains(cluster: &Cluster, gone: &[&Host], registry: bool, hos
         let Ok(output) = answer else { continue };
         for folder in folders::read(&data, &output.stdout).into_iter().filter(|folder| !folder.holds.is_empty()) {
             let (real, names) = (folder.real, folder.holds.join(", "));
-            let message = format!("{host}: {real} still holds files that are not kk's, and stays: {names}");
+            let message = format!("{host}: {real} is kept, because it has files that are not kk's: {names}");
             events.emit(Event::Warning { message });
         }
     }

@@ -104,7 +104,7 @@ fn unreached(error: JobError, options: &DeleteNodeOptions) -> JobError {
     if options.gone || !error.details.iter().any(|line| line.starts_with(&named)) {
         return error;
     }
-    error.hint(format!("if {} is lost for good, remove it from the cluster with --gone", options.name))
+    error.hint(format!("if {} is lost permanently, remove it from the cluster with --gone", options.name))
 }
 
 /// What will be lost, by name.

@@ -29,7 +29,7 @@ const SLOWEST: Duration = Duration::from_secs(1800);
 /// What the command was asked to do.
 pub struct EtcdBackupOptions {
     pub cluster_file: PathBuf,
-    /// Folder for the snapshot instead of the site's own.
+    /// Directory for the snapshot instead of the site's own.
     pub to: Option<PathBuf>,
     pub connect: ConnectOptions,
 }
@@ -40,7 +40,7 @@ pub struct EtcdBackupOptions {
 pub struct EtcdBackupOutcome {
     /// The snapshot on the operator's machine.
     pub file: PathBuf,
-    /// Where it lies on the member's host.
+    /// Where it is on the member's host.
     pub on_host: String,
     #[serde(flatten)]
     pub beside: SnapshotNote,
@@ -51,7 +51,7 @@ pub async fn run(options: EtcdBackupOptions, events: Events) -> Result<EtcdBacku
     let cluster = cluster_with_etcd(&options.cluster_file)?;
     let site = Site::open(&cluster)?;
     let lock = site.lock(Command::EtcdBackup)?;
-    // A folder that cannot be written is told before any host is asked.
+    // A directory that cannot be written is told before any host is asked.
     folder(&cluster, &site, options.to.as_deref())?;
     let (hosts, unreached) = site.reach(&cluster, &cluster.hosts_of(Role::Etcd), &options.connect).await?;
     // A snapshot is kept beside those that are there, and disturbs nobody who is at work on the hosts.
@@ -59,7 +59,7 @@ pub async fn run(options: EtcdBackupOptions, events: Events) -> Result<EtcdBacku
     take(&cluster, &connected, &unreached, options.to.as_deref()).await
 }
 
-/// A snapshot from the member that has seen most, verified, and fetched to `to` or the site's own folder.
+/// A snapshot from the member that has seen most, verified, and fetched to `to` or the site's own directory.
 pub(in crate::jobs) async fn take(
     cluster: &Cluster,
     connected: &Connected,
@@ -105,12 +105,12 @@ fn choose(report: &EtcdStatus) -> Result<&MemberStatus, JobError> {
     })
 }
 
-/// The folder for the file: there, and the operator's alone where kk makes it.
+/// The directory for the file: there, and the operator's alone where kk makes it.
 fn folder(cluster: &Cluster, site: &Site, to: Option<&Path>) -> Result<PathBuf, JobError> {
     let folder = to.map_or_else(|| site.etcd_backups(), Path::to_path_buf);
     if !folder.is_dir() || to.is_none() {
         store::private_folder(&folder)
-            .map_err(|source| JobError::internal(format!("cannot make the folder {}", folder.display()), source))?;
+            .map_err(|source| JobError::internal(format!("cannot make the directory {}", folder.display()), source))?;
     }
     // One kk at a time is at work here: what a run that was killed had not fetched whole is of no use.
     for entry in fs::read_dir(&folder).into_iter().flatten().flatten() {
@@ -158,7 +158,7 @@ async fn fetch(
     let fetched = machine.download(&path, beside_it.snapshot.size, sink).await;
     let result = match fetched {
         Ok(digest) if digest == beside_it.snapshot.sha256 => finish(&part, file, beside_it),
-        Ok(_) => Err(JobError::new(Kind::Host, format!("the snapshot was damaged on the way from {host}"))
+        Ok(_) => Err(JobError::new(Kind::Host, format!("the snapshot was corrupted in transfer from {host}"))
             .hint("run the command again; if it happens again, check the disks of both machines")),
         Err(source) => Err(JobError::new(Kind::Host, format!("cannot fetch the snapshot from {host}"))
             .because(source)

@@ -1,4 +1,4 @@
-//! `kk etcd restore`: every member is made anew from a snapshot.
+//! `kk etcd restore`: every member is recreated from a snapshot.
 
 use std::fs;
 use std::io;
@@ -80,7 +80,7 @@ async fn read(path: &Path) -> Result<WholeSnapshot, JobError> {
         .map_err(|source| JobError::internal("the check of the snapshot was cut off", source))?
 }
 
-/// A log of its own elsewhere would have to be moved and made anew too.
+/// A log of its own elsewhere would have to be moved and recreated too.
 fn refuse_other_wal(cluster: &Cluster) -> Result<(), JobError> {
     let own = cluster.spec.etcd.extra_args.iter().any(|arg| arg.trim_start_matches('-').starts_with("wal-dir="));
     if own {
@@ -159,9 +159,9 @@ fn question(cluster: &Cluster, whole: &WholeSnapshot, record: &RestoreRecord, re
 fn told(cluster: &Cluster, restore: &Restore) -> String {
     let data = cluster.spec.etcd.data_dir.trim_end_matches('/');
     format!(
-        "etcd is restored, and the cluster is ready.\nThe old data lies on the members' hosts as \
-         {data}.before-restore-{0}, or as before-restore-{0} in {data} where that is a mount point. Remove it when you \
-         no longer need it.",
+        "etcd is restored, and the cluster is ready.\nThe old data is on the members' hosts as \
+         {data}.before-restore-{0}, or as before-restore-{0} in {data} where that is a mount point. \
+         Remove it when you no longer need it.",
         restore.begun
     )
 }
@@ -191,7 +191,7 @@ impl RestoreRecord {
     fn open(site: &Site, whole: &WholeSnapshot, report: &EtcdStatus) -> Result<Self, JobError> {
         let path = Self::path(site);
         let found: Option<KeptRestore> = match disk::read_text(&path, DocumentKind::Note) {
-            // One that cannot be read is of a run that had changed nothing yet, or was altered: begin anew.
+            // One that cannot be read is of a run that had changed nothing yet, or was altered: begin again.
             Ok(text) => serde_json::from_str(&text).ok(),
             Err(error) if error.kind() == io::ErrorKind::NotFound => None,
             Err(source) => return Err(JobError::internal(format!("cannot read {}", path.display()), source)),

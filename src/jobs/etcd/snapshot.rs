@@ -79,7 +79,7 @@ pub fn read(path: &Path) -> Result<WholeSnapshot, JobError> {
         SnapshotCheck::Whole { sha256, size } => (sha256, size),
         SnapshotCheck::Foreign => return Err(refuse("is not a snapshot of etcd")),
         SnapshotCheck::Bare => {
-            return Err(refuse("has no digest at its end: it is a copy of a database, or was cut off"));
+            return Err(refuse("has no digest at its end: it is a copy of a database, or is truncated"));
         }
         SnapshotCheck::Damaged => {
             return Err(refuse("is damaged: it does not have the digest that it had when it was taken"));
@@ -189,8 +189,8 @@ mod tests {
         insta::assert_snapshot!(told.join("\n"), @"
         3145760 bytes
         /sample.db is damaged: it does not have the digest that it had when it was taken
-        /sample.db has no digest at its end: it is a copy of a database, or was cut off
-        /sample.db has no digest at its end: it is a copy of a database, or was cut off
+        /sample.db has no digest at its end: it is a copy of a database, or is truncated
+        /sample.db has no digest at its end: it is a copy of a database, or is truncated
         /sample.db is not a snapshot of etcd
         ");
     }

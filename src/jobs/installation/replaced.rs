@@ -1,4 +1,4 @@
-//! Members of etcd whose hosts were installed anew: a disk has died, and another host has the name and the address.
+//! Members of etcd whose hosts were installed again: a disk has died, and another host has the name and the address.
 //!
 //! etcd waits for the data of such a member, and does not take the new host for another one.
 
@@ -46,7 +46,7 @@ fn replaced<'a>(cluster: &Cluster, bare: &[&'a Host], known: &[EtcdMember]) -> V
 fn refuse(replaced: &[&str]) -> Result<(), JobError> {
     let Some(first) = replaced.first() else { return Ok(()) };
     let names = replaced.join(", ");
-    let message = format!("etcd has members on hosts that were installed anew: {names}; no host was changed");
+    let message = format!("etcd has members on hosts that were reinstalled: {names}; no host was changed");
     Err(JobError::new(Kind::Preflight, message).hint(format!(
         "remove the old member with `kk delete node {first} --gone`, then add the new host with `kk add nodes`"
     )))

@@ -1,4 +1,4 @@
-//! Whether each address leads to the host that the cluster file says: data must not come to another host's name.
+//! Whether each address is the address of the host that the cluster file says: data must not come to another host's name.
 
 use std::time::Duration;
 
@@ -36,7 +36,7 @@ pub async fn refuse_mistaken(cluster: &Cluster, connected: &Connected) -> Result
     if wrong.is_empty() {
         return Ok(());
     }
-    let message = format!("{} does not fit the hosts; nothing was changed", cluster.path.display());
+    let message = format!("{} does not match the hosts; nothing was changed", cluster.path.display());
     Err(JobError::new(Kind::Preflight, message)
         .details(wrong)
         .hint("give each host its new address first, then write the same addresses into the cluster file"))
@@ -50,14 +50,14 @@ fn mistake<'a>(
     subjects: impl Iterator<Item = &'a str>,
 ) -> Option<String> {
     let named: Vec<&str> = subjects.map(|subject| subject.strip_prefix("system:node:").unwrap_or(subject)).collect();
-    // Names are often given anew at boot, by others. Only one that is another host's says something.
+    // Names are often given again at boot, by others. Only one that is another host's says something.
     let is_others = |name: &&str| *name != host.name && cluster.host(name).is_some();
     let other = match named.is_empty() {
         true => Some(facts.hostname.as_str()).filter(is_others),
         false => named.into_iter().find(|name| *name != host.name),
     };
     if let Some(other) = other {
-        return Some(format!("{}: {} leads to the host {other}", host.name, host.address));
+        return Some(format!("{}: {} is the address of the host {other}", host.name, host.address));
     }
     let address = host.internal_ipv4();
     let has = facts.addresses.iter().any(|found| found.address == address);
@@ -85,7 +85,7 @@ mod tests {
         // Whoever names hosts at boot has named it as another one.
         assert_eq!(told("node2", "192.0.2.11", &["node1"]), "");
         assert_eq!(told("vm-7", "192.0.2.11", &[]), "");
-        let other = "node1: 192.0.2.11 leads to the host node2";
+        let other = "node1: 192.0.2.11 is the address of the host node2";
         assert_eq!(told("node1", "192.0.2.11", &["system:node:node2"]), other);
         assert_eq!(told("node2", "192.0.2.11", &[]), other);
         assert_eq!(

@@ -68,7 +68,7 @@ pub async fn run(options: MoveClusterOptions, events: Events) -> Result<MoveClus
     let seen = look(&cluster, &connected).await?;
     let is_member = |host: &crate::cluster::Host| found.get(&host.name).is_some_and(|it| it.etcd == EtcdState::Member);
     let way = moved::way(&cluster, is_member, &seen).map_err(|source| {
-        JobError::new(Kind::Host, "etcd cannot go on at the new addresses; nothing was changed").because(source).hint(
+        JobError::new(Kind::Host, "etcd cannot continue at the new addresses; nothing was changed").because(source).hint(
             "kk etcd status shows the state of each member; if their data is lost, restore a snapshot with kk etcd restore",
         )
     })?;
@@ -111,8 +111,8 @@ pub async fn run(options: MoveClusterOptions, events: Events) -> Result<MoveClus
 /// What the hosts were made to hold last.
 fn installed(site: &Site) -> Result<Inventory, JobError> {
     site.installed()?.ok_or_else(|| {
-        JobError::new(Kind::File, "the site has no record of what was installed")
-            .hint("copy the whole .kk folder from the machine that the cluster was installed from")
+        JobError::new(Kind::File, "the .kk directory has no record of what was installed")
+            .hint("copy the whole .kk directory from the machine that the cluster was installed from")
     })
 }
 
@@ -150,7 +150,7 @@ fn first_plan(
     }
     let site = &connected.site;
     let materials = site.materials_with(cluster, site.renewed_keys(cluster, &Renew::default(), new)?)?;
-    // `kk delete cluster` knows folders of this name.
+    // `kk delete cluster` knows directories of this name.
     let aside = format!("before-restore-{}", stamp(OffsetDateTime::now_utc()));
     let plan = materials.with_inputs(cluster, inventory, &found, None, |inputs| plan::moved(inputs, way, &aside))?;
     plan.map_err(no_plan)

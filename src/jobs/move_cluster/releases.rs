@@ -1,4 +1,4 @@
-//! Releases whose values have addresses of hosts, such as monitoring: made again from the chart and the values that lie on the control
+//! Releases whose values have addresses of hosts, such as monitoring: made again from the chart and the values that are on the control
 //! plane, so that no bundle is needed.
 
 use std::collections::BTreeMap;

@@ -1,5 +1,5 @@
 //! Clusters that `kk` did not install, known by a kubeconfig. kubectl and Helm on this machine do what they do on control planes elsewhere,
-//! with the rights of the kubeconfig and of the user. The site's folder lies beside it.
+//! with the rights of the kubeconfig and of the user. The site's directory is beside it.
 
 mod programs;
 
@@ -49,9 +49,9 @@ fn of_kubeconfig(path: &Path) -> Result<Cluster, JobError> {
     if access.proxy.is_some() {
         return Err(refused(KubeconfigError::Unsupported("it names a proxy-url, and kk uses no proxy")));
     }
-    // Scripts run in other folders.
+    // Scripts run in other directories.
     let path = std::path::absolute(path)
-        .map_err(|source| JobError::internal(format!("cannot find the folder of {}", path.display()), source))?;
+        .map_err(|source| JobError::internal(format!("cannot find the directory of {}", path.display()), source))?;
     Ok(Cluster::of_kubeconfig(name_of(&access.server), path))
 }
 

@@ -1,4 +1,4 @@
-//! kubectl and Helm on this machine. A bundle brings both; what it brought is kept in the site's folder, so that going back needs no bundle.
+//! kubectl and Helm on this machine. A bundle brings both; what it brought is kept in the site's directory, so that going back needs no bundle.
 
 use std::io::Read;
 use std::path::{Path, PathBuf};
@@ -60,8 +60,9 @@ fn on_path(names: &[&str]) -> Option<PathBuf> {
 }
 
 fn lacks(name: &str) -> JobError {
-    JobError::new(Kind::Usage, format!("this machine has no {name}"))
-        .hint("kk app deploy brings it from the bundle of the application, if it was exported for this machine's architecture")
+    JobError::new(Kind::Usage, format!("this machine has no {name}")).hint(
+        "kk app deploy installs it from the application's bundle, if that was exported for this machine's architecture",
+    )
 }
 
 fn keep(site: &Site, bundle: &Bundle<Verified>, component: &Component) -> Result<(), JobError> {
@@ -84,8 +85,8 @@ fn keep(site: &Site, bundle: &Bundle<Verified>, component: &Component) -> Result
     };
     disk::make_folders(&folder, FileAccess::Private).map_err(failed(&folder))?;
     if !disk::may_run_programs(&folder) {
-        let message = format!("{} lets no programs be run", folder.display());
-        return Err(JobError::new(Kind::Internal, message).hint("copy the kubeconfig into a folder of another disk"));
+        let message = format!("{} does not allow running binaries", folder.display());
+        return Err(JobError::new(Kind::Internal, message).hint("copy the kubeconfig into a directory of another disk"));
     }
     disk::replace_synced(&target, &program, FileAccess::Program).map_err(failed(&target))?;
     disk::replace_synced(&stamp, digest.as_bytes(), FileAccess::Private).map_err(failed(&stamp))

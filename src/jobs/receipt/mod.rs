@@ -160,7 +160,7 @@ pub fn read(given: &str) -> Result<SignedReceipt, JobError> {
         match error {
             ReceiptError::Note(NoteError::Lines(problems)) => failed
                 .details(problems.iter().map(ToString::to_string))
-                .hint("compare these lines with the receipt; the last two letters of a line check the others"),
+                .hint("compare these lines with the receipt; the last two characters of a line are its checksum"),
             other => failed.because(other),
         }
     })

@@ -1,4 +1,4 @@
-//! `kk registry backup` and `kk registry restore`: images and settings, into a folder of the registry's host and back.
+//! `kk registry backup` and `kk registry restore`: images and settings, into a directory of the registry's host and back.
 
 use std::path::PathBuf;
 

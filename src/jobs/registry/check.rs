@@ -79,7 +79,7 @@ pub(super) fn address(cluster: &Cluster) -> Result<RegistryAddress<'_>, JobError
 /// The inventory of the bundle that the site runs.
 pub(super) fn installed(cluster: &Cluster, site: &Site) -> Result<Inventory, JobError> {
     site.installed()?.ok_or_else(|| {
-        JobError::new(Kind::File, format!("no bundle was installed from the folder of cluster {}", cluster.name))
+        JobError::new(Kind::File, format!("no bundle was installed from the directory of cluster {}", cluster.name))
             .hint("run it with the cluster file from which the cluster was installed")
     })
 }

@@ -84,7 +84,7 @@ async fn look(mut instance: Instance, candidates: &Candidates, connected: &Conne
         let held = client.held(repository).await.map_err(|error| failed(error.into()))?;
         unneeded.extend(unneeded::unneeded(repository, delivered, &held));
     }
-    // The way to it is opened anew when the plan runs.
+    // The way to it is opened again when the plan runs.
     Ok(Cleaning { instance: Instance { access, ..instance }, unneeded })
 }
 

@@ -285,7 +285,8 @@ fn repositories(wanted: &[ImagePush<'_>], blobs: &HashSet<Digest>) -> Vec<(Diges
 
 fn wanted<'a>(bundle: &'a Bundle<Verified>, work: &PushImages) -> Result<Vec<ImagePush<'a>>, TunnelFailure> {
     let one = |PlacedImage { image: reference, place }: &PlacedImage| {
-        let image = bundle.inventory().image(reference).ok_or_else(|| format!("the bundle holds no {reference}"))?;
+        let image =
+            bundle.inventory().image(reference).ok_or_else(|| format!("the bundle does not contain {reference}"))?;
         Ok(ImagePush::to(image, place))
     };
     work.images.iter().map(one).collect()

@@ -116,7 +116,7 @@ fn refuse_absent(found: &RegistryFlaws, wanted: &Inventory, bundle: &Inventory) 
     if absent.is_empty() {
         return Ok(());
     }
-    Err(JobError::new(Kind::Bundle, "the bundle does not hold all images that are to be repaired; nothing was changed")
+    Err(JobError::new(Kind::Bundle, "the bundle does not contain all images that need repair; nothing was changed")
         .details(absent)
         .hint("use the bundle that the cluster was last installed from or upgraded with; kk receipt names it"))
 }

@@ -1,4 +1,4 @@
-//! What a report needs to know: asked of hosts, read from the site's folder. Changes nothing.
+//! What a report needs to know: asked of hosts, read from the site's directory. Changes nothing.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -29,7 +29,7 @@ pub async fn collect(
     probe: bool,
     events: &Events,
 ) -> Result<ReportSources, JobError> {
-    // What may fail for good comes before the hosts are asked.
+    // What may fail permanently comes before the hosts are asked.
     let delivery = site.deliveries()?.into_iter().rev().find(|one| one.result != DeliveryState::Imported);
     let receipt = delivery.as_ref().map(|delivery| receipt(cluster, site, delivery)).transpose()?.flatten();
     let inventory = site.installed()?;

@@ -36,7 +36,7 @@ pub struct ReportOptions {
 
 /// Where the page is written.
 pub enum ReportOutput {
-    /// Named after the cluster and the time, in the present folder.
+    /// Named after the cluster and the time, in the present directory.
     Named,
     File(PathBuf),
     /// No page is wanted.

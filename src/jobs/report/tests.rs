@@ -54,7 +54,7 @@ fn status(cluster: &Cluster) -> ClusterStatus {
             of("certificates", &["*"], "", "26 of them; the first to end is apiserver on node1, in 364 days"),
             services,
             ConcernStatus { name: "disk", lines: disks.collect() },
-            of("drift", &hosts, "", "123 files, folders, links and units are as kk left them"),
+            of("drift", &hosts, "", "123 files, directories, links and units are as kk left them"),
         ],
     }
 }

@@ -73,7 +73,7 @@ impl ChangeOptions {
     /// The text that the command ends with where it only shows what it would do; `None` where it is to go on.
     ///
     /// `changes` says what the work would change. `plans` are run one after the other; none where what they put in place is
-    /// made anew for every run, as certificates are, and only what `changes` says can be held against another day.
+    /// recreated for every run, as certificates are, and only what `changes` says can be held against another day.
     ///
     /// # Errors
     /// The plan does something else than the one that was approved.
@@ -142,7 +142,7 @@ fn to_json(plan: &SavedPlan) -> Result<String, JobError> {
 }
 
 fn read(file: &PlanFile) -> Result<SavedPlan, JobError> {
-    let no_plan = || JobError::new(Kind::File, format!("{} is no saved plan", file.path.display()));
+    let no_plan = || JobError::new(Kind::File, format!("{} is not a saved plan", file.path.display()));
     let text = disk::decode(file.bytes()?.to_vec()).map_err(|source| file.unreadable(source))?;
     let approved: SavedPlan =
         serde_json::from_str(&text).map_err(|source| no_plan().because(source).hint("--save-plan FILE makes one"))?;

@@ -1,4 +1,4 @@
-//! Which bundles a site has: `deliveries.json` in its folder, the newest last; and the key that signs its receipts.
+//! Which bundles a site has: `deliveries.json` in its directory, the newest last; and the key that signs its receipts.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -125,12 +125,12 @@ impl Site {
         serde_json::from_str(&text).map_err(|source| {
             JobError::new(Kind::File, format!("{} is damaged", path.display()))
                 .because(source)
-                .hint("move it away; the next delivery begins a new one")
+                .hint("move it away; the next delivery creates a new one")
         })
     }
 
     /// Digests of the bundles that the site cannot do without, made whole: the one that its hosts run, the one that they ran
-    /// before, and that of a run which did not come to its end.
+    /// before, and that of a run which did not finish.
     pub fn in_use(&self) -> Result<BTreeSet<Digest>, JobError> {
         let mut in_use: BTreeSet<Digest> = self.installed()?.and_then(|one| one.whole_digest()).into_iter().collect();
         let brought = self.deliveries()?.into_iter().rev().filter(|one| one.result != DeliveryState::Imported);
@@ -215,7 +215,7 @@ impl Site {
 }
 
 fn not_kept(source: std::io::Error) -> JobError {
-    JobError::internal("cannot keep the site's key for receipts", source)
+    JobError::internal("cannot save the site's receipt key", source)
 }
 
 fn not_usable(source: SigningKeyError) -> JobError {

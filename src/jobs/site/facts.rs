@@ -22,7 +22,7 @@ use crate::plan::preflight::{self, PreflightNeeds, Severity};
 use crate::run::Leases;
 use crate::say;
 
-/// How long a host may take to look into its data folders.
+/// How long a host may take to look into its data directories.
 const FOLDERS: Duration = Duration::from_secs(60);
 
 /// Facts from all hosts, in one round trip each, which takes their leases too. Hosts that cannot be read and may be left
@@ -53,7 +53,7 @@ pub async fn of(
     Ok(found)
 }
 
-/// Adds to the facts what the data folders hold that such an installation would use.
+/// Adds to the facts what the data directories hold that such an installation would use.
 pub async fn data_folders(extent: InstallExtent, cluster: &Cluster, connected: &mut Connected) -> Result<(), JobError> {
     let Connected { hosts, facts, left_out, events, .. } = connected;
     let mut failures = Vec::new();
@@ -69,11 +69,11 @@ pub async fn data_folders(extent: InstallExtent, cluster: &Cluster, connected: &
     if failures.is_empty() {
         return Ok(());
     }
-    Err(JobError::new(Kind::Host, "the data folders of some hosts cannot be read; nothing was changed")
+    Err(JobError::new(Kind::Host, "the data directories of some hosts cannot be read; nothing was changed")
         .details(failures))
 }
 
-/// Adds to the facts of control planes who has the endpoint's virtual address, while no host of the cluster has it. A host that
+/// Adds to the facts of control planes who has the endpoint's virtual IP, while no host of the cluster has it. A host that
 /// does not answer says nothing about it.
 pub async fn virtual_address(cluster: &Cluster, connected: &mut Connected) {
     let Connected { hosts, facts, .. } = connected;
@@ -90,7 +90,7 @@ pub async fn virtual_address(cluster: &Cluster, connected: &mut Connected) {
     }
 }
 
-/// Adds to the facts what the data folders hold, for hosts that are only looked at; gives those that did not answer.
+/// Adds to the facts what the data directories hold, for hosts that are only looked at; gives those that did not answer.
 pub async fn look_into_folders(
     extent: InstallExtent,
     cluster: &Cluster,
@@ -116,7 +116,7 @@ pub async fn look_into_folders(
     failures
 }
 
-/// The data folders that such an installation uses on a host.
+/// The data directories that such an installation uses on a host.
 fn used_by(extent: InstallExtent, cluster: &Cluster, host: &Host) -> Vec<&'static ProgramFolder> {
     let used = concerns::on(cluster, host).filter(|concern| match extent {
         InstallExtent::Os | InstallExtent::Application => false,

@@ -41,11 +41,11 @@ pub struct Claim<'a> {
 /// Whose hosts a command may work on, beside bare ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AllowedHosts {
-    /// Those of the cluster that was made from this site's folder.
+    /// Those of the cluster that was made from this site's directory.
     Own,
-    /// Those of the cluster that was made from this site's folder. Of clusters that kk did not make, the checks before an installation tell.
+    /// Those of the cluster that was made from this site's directory. Of clusters that kk did not make, the checks before an installation tell.
     OwnAndChecked,
-    /// Those of one cluster of the cluster file's name: the user says that the folder it was made from is lost.
+    /// Those of one cluster of the cluster file's name: the user says that the directory it was made from is lost.
     OfLostSite,
 }
 
@@ -134,7 +134,7 @@ pub async fn beside_others(
     Ok(Connected { site, hosts, facts, left_out, connect, events, places, leases, _lock: lock })
 }
 
-/// This machine, for a cluster that is known by a kubeconfig. Whoever runs `kk` may write nowhere but in the site's folder, so the records of
+/// This machine, for a cluster that is known by a kubeconfig. Whoever runs `kk` may write nowhere but in the site's directory, so the records of
 /// what is at work are there too.
 pub fn this_machine(
     cluster: &Cluster,
@@ -163,7 +163,7 @@ fn refuse_strangers(cluster: &Cluster, strangers: &[Stranger]) -> Result<(), Job
         return Ok(());
     }
     let message = format!(
-        "hosts in {} do not belong to the cluster {} of this folder; no host was changed",
+        "hosts in {} do not belong to the cluster {} of this directory; no host was changed",
         cluster.path.display(),
         cluster.name
     );
@@ -175,9 +175,9 @@ fn refuse_strangers(cluster: &Cluster, strangers: &[Stranger]) -> Result<(), Job
     }
     Err(error
         .hint(format!(
-            "if they are correct, the cluster was made from another folder: work there, or copy its .kk/{} beside this \
+            "if they are correct, the cluster was made from another directory: work there, or copy its .kk/{} beside this \
              cluster file",
             cluster.name
         ))
-        .hint("if that folder is lost for good, kk delete cluster --site-lost removes the cluster from the hosts"))
+        .hint("if that directory is lost permanently, kk delete cluster --site-lost removes the cluster from the hosts"))
 }

@@ -19,7 +19,7 @@ const FILE: &str = "installed.json";
 /// Has the digest of the program.
 const INSTALLER: &str = "installed-by";
 
-/// The folder of the inventories of all bundles that were brought, each under its digest.
+/// The directory of the inventories of all bundles that were brought, each under its digest.
 const BROUGHT: &str = "brought";
 
 impl Site {

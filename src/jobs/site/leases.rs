@@ -52,7 +52,7 @@ pub async fn settle(
             }
             LeaseConflicts::Wait if Instant::now() < deadline => {
                 if !std::mem::replace(&mut waits, true) {
-                    let message = format!("Waiting for another run to end: {}.", told(&held).join("; "));
+                    let message = format!("Waiting for another run to finish: {}.", told(&held).join("; "));
                     events.emit(Event::Warning { message });
                 }
             }
@@ -102,7 +102,9 @@ fn at_work(held: &[(&String, &HeldLease)]) -> JobError {
             "that run was killed or has lost its connection: it has not renewed its lease for a minute. The same \
              operator can continue it with the same command. To release the hosts, run kk lease break -f CLUSTER.yaml",
         ),
-        false => error.hint("wait until it has ended, or ask its operator to stop it; then run the same command again"),
+        false => {
+            error.hint("wait until it has finished, or ask its operator to stop it; then run the same command again")
+        }
     }
 }
 
@@ -145,7 +147,7 @@ mod tests {
         assert!(at_work(&[(&hosts[0], &ann)]).hints[0].contains("kk lease break"));
     }
 
-    /// A host whose folder `/kk-run` is a folder of the test.
+    /// A host whose directory `/kk-run` is a directory of the test.
     struct Moved {
         shell: LocalShell,
         run: String,

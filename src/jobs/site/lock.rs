@@ -23,15 +23,16 @@ impl Site {
     }
 }
 
-/// The folder of a store is this run's alone until the lock is dropped; it may be no site's.
+/// The directory of a store is this run's alone until the lock is dropped; it may be no site's.
 pub fn lock_store(folder: &Path, command: Command) -> Result<SiteLock, JobError> {
     take(folder, command, "the store")
 }
 
 fn take(folder: &Path, command: Command, what: &str) -> Result<SiteLock, JobError> {
     SiteLock::take(folder, command).map_err(|error| match error {
-        SiteLockError::Held { .. } => JobError::new(Kind::Host, error.to_string())
-            .hint("wait until that process has ended; its lock ends with it"),
+        SiteLockError::Held { .. } => {
+            JobError::new(Kind::Host, error.to_string()).hint("wait until that process exits, which releases its lock")
+        }
         SiteLockError::File { .. } => JobError::internal(format!("cannot lock {what}"), error),
     })
 }

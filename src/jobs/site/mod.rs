@@ -1,4 +1,4 @@
-//! One site: the folder beside the cluster file with its keys, known hosts and journal, and the sessions to its hosts.
+//! One site: the directory beside the cluster file with its keys, known hosts and journal, and the sessions to its hosts.
 
 mod applications;
 mod backup_key;
@@ -45,13 +45,13 @@ use crate::install::concerns;
 use crate::install::monitoring::{MESSAGE, MonitoringPages};
 use crate::install::templates::Templates;
 
-/// Folder of the store in the site's.
+/// Directory of the store in the site's.
 const STORE: &str = "store";
 
 /// What becomes of keys that are made for a plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NewKeys {
-    /// They are kept in the site's folder, before any host gets them.
+    /// They are kept in the site's directory, before any host gets them.
     Keep,
     /// They are forgotten: the plan is only shown.
     Forget,
@@ -64,25 +64,26 @@ impl NewKeys {
     }
 }
 
-/// The folder of one site, `.kk/<cluster>/` beside the cluster file. Everything in it is the operator's alone.
+/// The directory of one site, `.kk/<cluster>/` beside the cluster file. Everything in it is the operator's alone.
 pub struct Site {
     folder: PathBuf,
 }
 
 impl Site {
-    /// Opens the site's folder, making it where it is not there.
+    /// Opens the site's directory, making it where it is not there.
     pub fn open(cluster: &Cluster) -> Result<Self, JobError> {
         let site = Self { folder: Self::folder_of(cluster)? };
-        // Each in turn: who owns a folder may put anything into it.
+        // Each in turn: who owns a directory may put anything into it.
         let around = site.folder.parent().map(Path::to_owned);
         for folder in around.into_iter().chain([site.folder.clone(), site.keys_folder(), site.journal()]) {
-            store::private_folder(&folder)
-                .map_err(|source| JobError::internal(format!("cannot make the folder {}", folder.display()), source))?;
+            store::private_folder(&folder).map_err(|source| {
+                JobError::internal(format!("cannot make the directory {}", folder.display()), source)
+            })?;
         }
         Ok(site)
     }
 
-    /// Opens the folder of a site from which a cluster was installed: its authorities are there.
+    /// Opens the directory of a site from which a cluster was installed: its authorities are there.
     ///
     /// # Errors
     /// There are none. Whoever works on a cluster that stands must not make new ones.
@@ -99,31 +100,31 @@ impl Site {
         let message = format!("the keys of cluster {} are not in {}", cluster.name, folder.join("pki").display());
         let missing = format!("missing: {}", needed.join(", "));
         Err(JobError::new(Kind::File, message).details([missing]).hint(
-            "run it on the machine that the cluster was installed from, or copy its .kk folder beside this cluster \
+            "run it on the machine that the cluster was installed from, or copy its .kk directory beside this cluster \
              file",
         ))
     }
 
-    /// The site whose store this folder is, if it is one's.
+    /// The site whose store this directory is, if it is one's.
     pub fn of_store(root: &Path) -> Option<Self> {
         let root = root.canonicalize().ok()?;
         let folder = root.parent().filter(|_| root.ends_with(STORE))?;
-        // Whatever else a folder of that name lies in has none of these.
+        // Whatever else a directory of that name is in has none of these.
         let is_site = folder.join("journal").is_dir() && folder.join("pki").is_dir();
         is_site.then(|| Self { folder: folder.to_owned() })
     }
 
-    /// The folder of this cluster's site, where there is one; nothing is made.
+    /// The directory of this cluster's site, where there is one; nothing is made.
     pub fn if_there(cluster: &Cluster) -> Result<Option<Self>, JobError> {
         let folder = Self::folder_of(cluster)?;
         Ok(folder.is_dir().then_some(Self { folder }))
     }
 
-    /// Where the folder of this cluster's site is, or will be.
+    /// Where the directory of this cluster's site is, or will be.
     fn folder_of(cluster: &Cluster) -> Result<PathBuf, JobError> {
         let beside = cluster.path.parent().filter(|path| !path.as_os_str().is_empty()).unwrap_or(Path::new("."));
         let beside = beside.canonicalize().map_err(|source| {
-            JobError::internal(format!("cannot find the folder of {}", cluster.path.display()), source)
+            JobError::internal(format!("cannot find the directory of {}", cluster.path.display()), source)
         })?;
         Ok(beside.join(".kk").join(&cluster.name))
     }
@@ -138,7 +139,7 @@ impl Site {
         self.folder.join("journal")
     }
 
-    /// Where the journals of a cluster's site are, whether the folder is there or not; nothing is made.
+    /// Where the journals of a cluster's site are, whether the directory is there or not; nothing is made.
     pub fn journal_of(cluster: &Cluster) -> Result<PathBuf, JobError> {
         Ok(Self::folder_of(cluster)?.join("journal"))
     }
@@ -183,7 +184,7 @@ impl Site {
     pub fn helm_folder(&self) -> Result<PathBuf, JobError> {
         let folder = self.folder.join("applications");
         store::private_folder(&folder)
-            .map_err(|source| JobError::internal(format!("cannot make the folder {}", folder.display()), source))?;
+            .map_err(|source| JobError::internal(format!("cannot make the directory {}", folder.display()), source))?;
         Ok(folder)
     }
 
@@ -206,11 +207,11 @@ impl Site {
         authorities.keep(&store::SecretFolder(self.keys_folder())).map_err(|source| {
             JobError::new(Kind::Preflight, "the cluster's CAs cannot be adopted; no host was changed")
                 .because(source)
-                .hint("a site has one cluster: use a separate folder for each")
+                .hint("a site has one cluster: use a separate directory for each")
         })
     }
 
-    /// All keys of the site, of which those are made anew that `renew` names.
+    /// All keys of the site, of which those are recreated that `renew` names.
     pub fn renewed_keys(&self, cluster: &Cluster, renew: &Renew, new: NewKeys) -> Result<Keys, JobError> {
         self.prepared_keys(cluster, new, |store| Keys::renewed(cluster, store, renew))
     }
@@ -262,7 +263,7 @@ impl Site {
         rotation.end(&store::SecretFolder(self.keys_folder())).map_err(no_keys)
     }
 
-    /// The authority of Kubernetes and the operator's own pair, which is made anew in its last week.
+    /// The authority of Kubernetes and the operator's own pair, which is recreated in its last week.
     pub fn operators_keys(&self) -> Result<(Pair, Pair), JobError> {
         Keys::operators(&store::SecretFolder(self.keys_folder()))
             .map_err(|source| JobError::new(Kind::Internal, "cannot prepare the operator's keys").because(source))
@@ -325,7 +326,7 @@ impl Site {
             }
         }
         concerns::templates(&overrides)
-            .map_err(|source| JobError::new(Kind::File, "a template of the site is faulty").because(source))
+            .map_err(|source| JobError::new(Kind::File, "a template of the site is invalid").because(source))
     }
 }
 

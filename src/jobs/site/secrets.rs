@@ -167,7 +167,7 @@ fn load(store: &SecretFolder, name: &str) -> Result<Option<String>, JobError> {
 }
 
 fn save(store: &SecretFolder, name: &str, text: &SecretString) -> Result<(), JobError> {
-    store.save(name, text).map_err(|source| JobError::internal(format!("cannot keep the site's {name}"), source))
+    store.save(name, text).map_err(|source| JobError::internal(format!("cannot save the site's {name}"), source))
 }
 
 #[cfg(test)]

@@ -11,7 +11,7 @@ use secrecy::{ExposeSecret, SecretString};
 use crate::disk::{self, DocumentKind, FileAccess};
 use crate::install::certs::KeyStore;
 
-/// A folder whose files are secrets.
+/// A directory whose files are secrets.
 pub struct SecretFolder(pub PathBuf);
 
 impl KeyStore for SecretFolder {
@@ -35,7 +35,7 @@ impl KeyStore for SecretFolder {
     }
 }
 
-/// What would be kept in a folder, and is not.
+/// What would be kept in a directory, and is not.
 pub struct FolderDraft {
     folder: SecretFolder,
     /// `None`: it was removed.
@@ -43,7 +43,7 @@ pub struct FolderDraft {
 }
 
 impl FolderDraft {
-    /// Over what lies in a folder.
+    /// Over what is in a directory.
     pub fn over(folder: SecretFolder) -> Self {
         Self { folder, written: RefCell::default() }
     }
@@ -68,7 +68,7 @@ impl KeyStore for FolderDraft {
     }
 }
 
-/// Makes a folder with mode 0700, parents included.
+/// Makes a directory with mode 0700, parents included.
 pub fn private_folder(path: &Path) -> io::Result<()> {
     disk::own_folder(path, FileAccess::Private)
 }

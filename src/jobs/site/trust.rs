@@ -1,6 +1,6 @@
 //! What a site remembers of the bundles that it accepted: who vouched for whom, and how far releases have come.
 //!
-//! `trust.json` in the site's folder:
+//! `trust.json` in the site's directory:
 //!
 //! ```text
 //! required       whether the cluster file has listed keys
@@ -32,7 +32,7 @@ pub struct TrustRecord {
 }
 
 impl TrustRecord {
-    /// The record of a site whose folder may not be there yet.
+    /// The record of a site whose directory may not be there yet.
     pub fn of(cluster: &Cluster) -> Result<Self, JobError> {
         Self::read(Site::folder_of(cluster)?.join(FILE))
     }

@@ -128,7 +128,7 @@ pub struct HostRow {
     pub detail: String,
 }
 
-/// Free room of a folder.
+/// Free room of a directory.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct DiskRow {
@@ -183,7 +183,7 @@ pub fn page(view: SiteView) -> SitePage {
     }
 }
 
-/// The page of a cluster file from whose folder nothing was installed. `made` is the time, `file` as in [`SiteView`].
+/// The page of a cluster file from whose directory nothing was installed. `made` is the time, `file` as in [`SiteView`].
 pub fn page_of_nothing(cluster: &Cluster, made: String, file: &str) -> SitePage {
     let host = |host: &crate::cluster::Host| HostRow {
         name: host.name.clone(),
@@ -268,7 +268,7 @@ fn hosts(report: &AcceptanceReport) -> Vec<HostRow> {
 /// A script for a control plane: its API server reaches every Alertmanager. The one on a lost node counts as ready for a while, so
 /// each is asked by itself.
 pub fn ask_for_alerts() -> String {
-    // The address of the pages has a folder for Alertmanager, which is then a part of all its paths.
+    // The address of the pages has a directory for Alertmanager, which is then a part of all its paths.
     let path = "proxy/alertmanager/api/v2/alerts?active=true&silenced=false&inhibited=false";
     format!(
         "for one in pods/alertmanager-0 pods/alertmanager-1 services/alertmanager; do\n{KUBECTL} get --request-timeout 5s --raw \

@@ -69,7 +69,7 @@ pub fn steps(view: &SiteView) -> (SiteState, Vec<NextStep>) {
     (state, steps)
 }
 
-/// What to do with a cluster file from whose folder nothing was installed.
+/// What to do with a cluster file from whose directory nothing was installed.
 pub fn first_steps(file: &str) -> Vec<NextStep> {
     FIRST.iter().map(|(topic, command)| step(topic, &[], command.replace("FILE", file))).collect()
 }

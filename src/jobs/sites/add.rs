@@ -10,7 +10,7 @@ use crate::sites::{Records, site};
 
 /// What the command was asked to do.
 pub struct AddSiteOptions {
-    /// The folder of the records; begun where there are none.
+    /// The directory of the records; begun where there are none.
     pub records: PathBuf,
     pub name: String,
     /// The site's public key.
@@ -19,7 +19,7 @@ pub struct AddSiteOptions {
     pub language: Language,
 }
 
-/// Writes the site's folder, and gives its place.
+/// Writes the site's directory, and gives its place.
 pub fn run(options: &AddSiteOptions) -> Result<PathBuf, JobError> {
     if !site::is_name(&options.name) {
         let message = format!("{:?} cannot be the name of a site", options.name);

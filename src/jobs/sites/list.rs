@@ -15,7 +15,7 @@ pub struct Row {
     pub site: String,
     /// `platform`, or the name of an application; `None` where it is not known.
     pub product: Option<String>,
-    /// As its folder among the releases is called.
+    /// As its directory among the releases is called.
     pub release: Option<String>,
     pub digest: Option<Digest>,
     pub result: Option<DeliveryState>,

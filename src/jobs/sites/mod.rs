@@ -26,18 +26,18 @@ use crate::printable;
 use crate::sites::holding::ByDigest;
 use crate::sites::{Records, RecordsError, ReleaseRecord, SiteRecord, parallel};
 
-/// The records that a user names, or those in the present folder.
+/// The records that a user names, or those in the present directory.
 pub fn records(named: Option<&PathBuf>) -> Result<Records, JobError> {
     let root = named.map_or(Path::new("."), PathBuf::as_path);
     if named.is_some() && root.is_dir() || Records::are_in(root) {
         return Ok(Records::at(root));
     }
     let message = match named {
-        Some(_) => format!("{} is not a folder", root.display()),
-        None => "there are no records of sites in this folder".to_owned(),
+        Some(_) => format!("{} is not a directory", root.display()),
+        None => "there are no records of sites in this directory".to_owned(),
     };
     Err(JobError::new(Kind::Usage, message)
-        .hint("name their folder with --sites or KK_SITES; kk sites add NAME --key FILE begins them in this one"))
+        .hint("specify their directory with --sites or KK_SITES; kk sites add NAME --key FILE creates them in the current one"))
 }
 
 /// All that is on record.
@@ -56,7 +56,7 @@ impl KnownSites {
         for fault in sites.faults.into_iter().chain(releases.faults) {
             warn(fault, events);
         }
-        // Signatures are checked here, on every processor; later questions know the answers.
+        // Signatures are checked here, on every CPU; later questions know the answers.
         let by_digest = ByDigest::of(&releases.found);
         parallel::map(&sites.found, |site| drop(site.holdings(&by_digest)));
         Ok(Self { sites: sites.found, releases: releases.found, now: now() })

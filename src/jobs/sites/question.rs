@@ -24,9 +24,8 @@ pub fn read(text: &str, sources: &[PathBuf], events: &Events) -> Result<Database
     if is_id(text) {
         return look_up(text, sources, events);
     }
-    let claims = Claim::parse(text).map_err(|error| {
-        JobError::new(Kind::Usage, format!("{text:?} names nothing that can be looked for")).because(error)
-    })?;
+    let claims = Claim::parse(text)
+        .map_err(|error| JobError::new(Kind::Usage, format!("invalid query {text:?}")).because(error))?;
     Ok(Database { advisories: vec![Advisory { claims, ..Advisory::default() }], skipped: Vec::new() })
 }
 

@@ -27,7 +27,7 @@ pub struct TakenFile {
     /// `None` for a bundle.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub site: Option<String>,
-    /// Where it lies now.
+    /// Where it is now.
     pub path: PathBuf,
     /// It was there already where this is false.
     pub new: bool,
@@ -64,7 +64,7 @@ impl Outcome {
             hints.extend(error.hints);
         }
         hints.dedup();
-        let mut error = JobError::new(Kind::File, format!("{count} files were not taken")).details(details);
+        let mut error = JobError::new(Kind::File, format!("{count} files were not imported")).details(details);
         error.hints = hints;
         Err(error)
     }
@@ -159,11 +159,10 @@ fn file_receipt(
 }
 
 fn support_bundle(records: &Records, sites: &[SiteRecord], path: &Path) -> Result<Vec<TakenFile>, JobError> {
-    let refused = |error| JobError::new(Kind::File, format!("{} cannot be taken", path.display())).because(error);
+    let refused = |error| JobError::new(Kind::File, format!("{} cannot be imported", path.display())).because(error);
     let bundle = support::open(path).map_err(|error| match error {
-        support::SupportError::Unsigned => {
-            refused(error).hint("if you know where it is from, move it into the folder support/ of that site yourself")
-        }
+        support::SupportError::Unsigned => refused(error)
+            .hint("if you know where it is from, move it into the directory support/ of that site yourself"),
         error => refused(error),
     })?;
     let site = sites.iter().find(|site| site.keys.iter().any(|key| key.is(&bundle.signer))).ok_or_else(|| {

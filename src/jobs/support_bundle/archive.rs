@@ -1,4 +1,4 @@
-//! The archive: a gzipped tar with one folder, readable by nobody but its owner. Its last files are a list of the others with their
+//! The archive: a gzipped tar with one directory, readable by nobody but its owner. Its last files are a list of the others with their
 //! digests, which `sha256sum -c` checks, and the site's signature of that list.
 
 use std::fs::{self, File};
@@ -25,7 +25,7 @@ const WAITING: usize = 8;
 
 /// One file of it.
 pub struct SupportFile {
-    /// Below the folder of the archive.
+    /// Below the directory of the archive.
     path: String,
     text: String,
 }
@@ -59,7 +59,7 @@ pub struct Packed {
 }
 
 impl SupportArchive {
-    /// Begins beside the place where it is to lie in the end. `key`: the site's, which signs it.
+    /// Begins beside the place where it is to be in the end. `key`: the site's, which signs it.
     pub fn begin(path: &Path, cluster: &str, redactor: Redactor, key: Option<SigningKey>) -> Self {
         let (entries, waiting) = mpsc::channel(WAITING);
         let (target, folder) = (path.to_owned(), format!("support-{cluster}"));

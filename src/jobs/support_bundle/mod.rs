@@ -28,7 +28,7 @@ const JOURNALS: usize = 30;
 /// What the command was asked to do.
 pub struct SupportBundleOptions {
     pub cluster_file: PathBuf,
-    /// Where the archive is to lie; by its name and the time in the present folder where nothing is said.
+    /// Where the archive is to lie; by its name and the time in the present directory where nothing is said.
     pub output: Option<PathBuf>,
     pub connect: ConnectOptions,
 }

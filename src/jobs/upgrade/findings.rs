@@ -212,7 +212,7 @@ impl UpgradeFindings {
         let (facts, sick_members, expired) = (&self.facts, &self.sick_members, &self.expired);
         let found =
             findings(&upgrade::ClusterToUpgrade { cluster, facts, target, sick_members, etcd, expired, left_out });
-        // Nodes that a run has left empty may be what a budget waits for, and to go on is what mends it.
+        // Nodes that a run has left empty may be what a budget waits for, and to go on is what fixes it.
         let goes_on = facts.values().flat_map(|facts| &facts.nodes).any(|node| node.cordoned && node.by_kk);
         let passed = |finding: &UpgradeObstacle| {
             finding.soft.is_some_and(|soft| ignore.contains(&soft) || (soft == IgnorableCheck::Budgets && goes_on))

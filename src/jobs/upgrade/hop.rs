@@ -27,7 +27,7 @@ pub(super) struct RunningHop<'a> {
     /// As it is once it has come to the release.
     pub cluster: &'a Cluster,
     pub installation: &'a mut Installation,
-    /// Each worker that fails takes no pods until it is mended, so there are no more of them than may be empty at a time.
+    /// Each worker that fails takes no pods until it is fixed, so there are no more of them than may be empty at a time.
     pub most: usize,
 }
 

@@ -15,7 +15,7 @@ pub(super) fn question(cluster: &Cluster, findings: &UpgradeFindings, hops: &[Ku
     let way: Vec<&str> = [from.as_str()].into_iter().chain(hops.iter().map(KubernetesRelease::as_str)).collect();
     if Language::spoken() == Language::Chinese {
         return format!(
-            "将升级集群 {}：{}\n  每升一个小版本之前，先把镜像放到所有节点，并取回一份 etcd 快照\n  控制平面逐台升级，然后分批升级工作节点，期间它们的 Pod 会迁移到其他节点\n确定升级吗？",
+            "将升级集群 {}：{}\n  每升一个次版本之前，先把镜像放到所有节点，并取回一份 etcd 快照\n  控制平面逐台升级，然后分批升级工作节点，期间它们的 Pod 会迁移到其他节点\n确定升级吗？",
             cluster.name,
             way.join(" -> ")
         );

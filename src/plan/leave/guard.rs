@@ -57,7 +57,7 @@ impl LeaveRefusal {
                 "start the members that are down; if too many are lost, restore etcd from a snapshot".into()
             }
             Self::WouldLoseMajority { down, .. } => format!("start etcd on {} first", down.join(", ")),
-            Self::BarePods { .. } => "--force deletes them for good".into(),
+            Self::BarePods { .. } => "--force deletes them permanently".into(),
         }
     }
 

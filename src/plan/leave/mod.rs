@@ -26,7 +26,7 @@ pub struct Leaving<'a> {
     /// The cluster as the file has it: with the host.
     pub cluster: &'a Cluster,
     pub name: &'a str,
-    /// The host is gone for good: nothing is done on it.
+    /// The host is gone permanently: nothing is done on it.
     pub gone: bool,
     /// Pods that nothing will start again elsewhere are deleted too.
     pub force: bool,

@@ -106,7 +106,7 @@ fn bare_pods_want_force() {
         assert_eq!(refusal.to_string(), "1 pod on node4 have no controller that would start them again elsewhere");
         assert_eq!(
             (refusal.details().join("\n").as_str(), refusal.hint().as_str()),
-            ("pod default/alone", "--force deletes them for good")
+            ("pod default/alone", "--force deletes them permanently")
         );
         leaving.force = true;
         assert_eq!(may_leave_now(&leaving), Ok(()));

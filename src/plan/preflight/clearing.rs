@@ -6,7 +6,7 @@ use crate::host::Clearing;
 pub(super) fn check(looks: &[HostUnderCheck], findings: &mut Vec<Finding>) {
     // Where the cluster stands on other hosts, it must not be deleted for the sake of one that missed the end of an older removal.
     let stands = looks.iter().any(|look| look.is_control_plane() && look.facts.joined && look.facts.clearing.is_none());
-    let again = |command: &str| format!("Run `{command}` again to its end, then install again.");
+    let again = |command: &str| format!("Run `{command}` again until it finishes, then install again.");
     for look in looks {
         let Some(clearing) = look.facts.clearing else { continue };
         let (node, whole) = (format!("kk delete node {}", look.host.name), "kk delete cluster");

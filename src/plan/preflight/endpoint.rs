@@ -1,4 +1,4 @@
-//! The virtual address of the endpoint: free, and in the network of the control planes.
+//! The virtual IP of the endpoint: free, and in the network of the control planes.
 
 use super::{Finding, HostUnderCheck};
 use crate::host::facts::Neighbour;
@@ -8,12 +8,12 @@ pub(super) fn check(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
     findings.extend(look.facts.neighbour.as_ref().map(|neighbour| match neighbour {
         Neighbour::Machine(machine) => look.error(
             "endpoint",
-            format!("the virtual address {address} is in use by another machine ({machine})"),
+            format!("the virtual IP {address} is in use by another machine ({machine})"),
             "Set controlPlaneEndpoint.address to a free address of the same network.",
         ),
         Neighbour::Router(router) => look.error(
             "endpoint",
-            format!("the virtual address {address} is in another network, behind {router}"),
+            format!("the virtual IP {address} is in another network, behind {router}"),
             "Set controlPlaneEndpoint.address to a free address of the control planes' own network, or use a load balancer of the site.",
         ),
     }));

@@ -23,10 +23,10 @@ const UNDO: &str = "Remove the host from that cluster first (`kubectl drain`, `k
 const MOVED: &str =
     "If the hosts have new addresses, run `kk move -f CLUSTER.yaml`. It keeps all data. Do not reset any host.";
 
-/// A node of a cluster that kk did not make: whatever else is found there belongs to that cluster.
+/// A node of a cluster that kk did not create: whatever else is found there belongs to that cluster.
 pub(super) fn of_others(look: &HostUnderCheck) -> Option<Finding> {
     let server = look.facts.cluster.as_ref().filter(|_| !look.facts.kk && look.is_node())?;
-    let message = format!("it is a node of the cluster at {server}, which kk did not make");
+    let message = format!("it is a node of the cluster at {server}, which kk did not create");
     Some(look.error("cluster", message, format!("To keep that cluster, adopt it with kk adopt. {UNDO}")))
 }
 
@@ -74,7 +74,7 @@ fn cluster(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
         }),
         (None, false) if facts.kubelet_conf || facts.admin_conf => findings.push(look.error(
             "cluster",
-            "/etc/kubernetes holds the credentials of a cluster that kk did not make",
+            "/etc/kubernetes contains the credentials of a cluster that kk did not create",
             "Run `kubeadm reset` on the host if that cluster is gone.",
         )),
         (None, false) if facts.unit("kubelet.service").is_some() => findings.push(look.finding(
@@ -99,7 +99,7 @@ fn cluster(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
     if !facts.kk && !facts.cni.is_empty() {
         findings.push(look.warning(
             "cni",
-            format!("/etc/cni/net.d holds {}, and the runtime uses the first file by name", facts.cni.join(", ")),
+            format!("/etc/cni/net.d contains {}, and the runtime uses the first file by name", facts.cni.join(", ")),
             "Remove the files of an earlier installation there.",
         ));
     }
@@ -154,7 +154,7 @@ fn docker(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
         (false, true) => findings.push(look.error(
             "runtime",
             format!("Docker is installed there ({}), but not by kk", found.path),
-            "kk brings its own Docker: remove this one from the host, or choose another host.",
+            "kk installs its own Docker: remove this one from the host, or choose another host.",
         )),
         // The registry does not have the images yet that containerd would ask for.
         (true, false) if found.active => findings.push(look.error(
@@ -180,8 +180,8 @@ fn etcd(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
     } else if facts.etcd_data && look.cluster.spec.etcd.data_dir == "/var/lib/etcd" {
         findings.push(look.error(
             "etcd",
-            "/var/lib/etcd holds data of an etcd that kk did not install",
-            "Move it away if you no longer need it, or set etcd.dataDir to another folder.",
+            "/var/lib/etcd contains data of an etcd that kk did not install",
+            "Move it away if you no longer need it, or set etcd.dataDir to another directory.",
         ));
     }
 }

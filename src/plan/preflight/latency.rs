@@ -16,7 +16,7 @@ pub(super) fn check(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
             seconds * 1000.0,
             MOST * 1000.0
         ),
-        "Give etcd an SSD of its own, and name it in spec.etcd.dataDir. On a slow disk, etcd loses its leader under \
-         load.",
+        "Give etcd a dedicated SSD, and set spec.etcd.dataDir to it. On a slow disk, etcd loses its \
+         leader under load.",
     ));
 }

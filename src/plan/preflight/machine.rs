@@ -74,10 +74,7 @@ fn size(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
     if look.is_control_plane() && look.facts.cpus < CONTROL_PLANE_CPUS {
         findings.push(look.warning(
             "cpus",
-            format!(
-                "a control plane should have {CONTROL_PLANE_CPUS} processors, and the host has {}",
-                look.facts.cpus
-            ),
+            format!("a control plane should have {CONTROL_PLANE_CPUS} CPUs, and the host has {}", look.facts.cpus),
             "kubeadm refuses such a host unless `NumCPU` is in kubernetes.ignorePreflightErrors.",
         ));
     }

@@ -21,9 +21,9 @@ const PULLED: u64 = 4;
 pub struct PreflightNeeds {
     /// Architectures that the bundle is for.
     pub arches: Vec<String>,
-    /// Host → folder → bytes.
+    /// Host → directory → bytes.
     pub bytes: BTreeMap<String, BTreeMap<String, u64>>,
-    /// Host → the largest file that is uploaded there. One lies on its way at a time.
+    /// Host → the largest file that is uploaded there. One is on its way at a time.
     pub largest: BTreeMap<String, u64>,
     /// The version of containerd, unless it is the static build.
     pub dynamic_containerd: Option<String>,
@@ -68,7 +68,7 @@ impl PreflightNeeds {
 
     /// What an installation needs that goes so far. Operating systems take no room worth a check. A registry is there
     /// for the bundle's images, whoever pushes them and when, and its hosts are looked at for all that is to come: once
-    /// something lies there, a full disk is a warning and no more.
+    /// something is there, a full disk is a warning and no more.
     pub fn within(extent: InstallExtent, cluster: &Cluster, inventory: &Inventory) -> Self {
         match extent {
             InstallExtent::Os | InstallExtent::Application => {
@@ -78,7 +78,7 @@ impl PreflightNeeds {
         }
     }
 
-    /// The folders of a host and the bytes that each needs.
+    /// The directories of a host and the bytes that each needs.
     pub(super) fn of_host(&self, host: &str) -> impl Iterator<Item = (&str, u64)> {
         self.bytes.get(host).into_iter().flatten().map(|(folder, bytes)| (folder.as_str(), *bytes))
     }

@@ -9,7 +9,7 @@ use crate::install::os;
 const PRESSURE_PERCENT: u64 = 15;
 
 pub(super) fn check(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
-    // What lies on one disk is wanted of it together.
+    // What is on one disk is wanted of it together.
     let mut wanted: BTreeMap<&str, (u64, Vec<&str>)> = BTreeMap::new();
     for (folder, bytes) in look.needs.of_host(&look.host.name) {
         let Some(mount) = look.facts.mount_of(folder) else { continue };
@@ -17,7 +17,7 @@ pub(super) fn check(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
         *sum += bytes;
         folders.push(folder);
     }
-    // With a password for sudo, files lie in another folder first.
+    // With a password for sudo, files are in another directory first.
     let waypoint = look.facts.waypoint.as_deref();
     let largest = look.needs.largest.get(&look.host.name);
     if let (Some(folder), Some(bytes)) = (waypoint, largest)
@@ -43,7 +43,7 @@ pub(super) fn check(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
                     size(bytes),
                     folders.join(", ")
                 ),
-                "Free or add space, or mount a larger disk at one of these folders.",
+                "Free or add space, or mount a larger disk at one of these directories.",
             ));
         } else if folders.iter().any(|folder| Some(*folder) != waypoint)
             && look.is_node()

@@ -14,7 +14,7 @@ fn with(balancer: LoadBalancer) -> Cluster {
     cluster
 }
 
-/// What becomes of files below these folders and of `/etc/hosts`, a line each.
+/// What becomes of files below these directories and of `/etc/hosts`, a line each.
 fn files(plan: &Plan, host: &str) -> String {
     let tasks = plan.stages.iter().flat_map(|stage| stage.tasks.iter().map(move |task| (&stage.name, task)));
     let mut text = String::new();

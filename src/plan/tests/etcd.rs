@@ -36,7 +36,7 @@ fn a_snapshot_is_one_step_on_one_host() {
     1. Take a snapshot of etcd [snapshot]
        node2
          Take a snapshot of etcd [etcd/snapshot]
-           - folder /var/backups/kube_etcd
+           - directory /var/backups/kube_etcd
            - Take the snapshot sample-20261118T110640Z.db
     ");
 }

@@ -295,5 +295,5 @@ fn trivy_needs_its_database_from_the_bundle() {
     let refused = super::with_found(&cluster, super::nothing, |inputs| {
         crate::plan::create(inputs, true).unwrap_err().to_string()
     });
-    assert_eq!(refused, "the bundle holds no image ghcr.io/aquasecurity/trivy-db:2");
+    assert_eq!(refused, "the bundle does not contain the image ghcr.io/aquasecurity/trivy-db:2");
 }

@@ -81,7 +81,7 @@ fn nodes(state: &ClusterToUpgrade) -> Vec<UpgradeObstacle> {
     for host in state.cluster.nodes().into_iter().filter(|host| !state.left_out.contains(&host.name)) {
         match listed.iter().find(|node| node.name == host.name) {
             None => findings.push(hard(format!("{} is not a node of the cluster yet", host.name), finish)),
-            // An earlier run has begun with it and not ended: to go on is what may mend it.
+            // An earlier run has begun with it and not ended: to go on is what may fix it.
             Some(node) if !node.ready && is_between(state.facts, &node.name, &node.kubelet) => {}
             Some(node) if !node.ready => findings.push(hard(
                 format!("node {} is not ready", host.name),

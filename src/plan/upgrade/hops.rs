@@ -21,9 +21,9 @@ pub enum NoUpgradePath {
     Unknown,
     #[error("{host} runs {version}, which is newer than {target}: Kubernetes cannot be downgraded")]
     Downgrade { host: String, version: KubernetesRelease, target: KubernetesRelease },
-    #[error("the bundle holds no Kubernetes 1.{minor}, which is needed between {from} and {target}")]
+    #[error("the bundle does not contain Kubernetes 1.{minor}, which is needed between {from} and {target}")]
     Missing { minor: u32, from: KubernetesRelease, target: KubernetesRelease },
-    #[error("the bundle holds no Kubernetes {version}")]
+    #[error("the bundle does not contain Kubernetes {version}")]
     Absent { version: KubernetesRelease },
     #[error("the API servers are more than one minor apart, {lowest} on {host} and {highest} elsewhere")]
     Apart { host: String, lowest: KubernetesRelease, highest: KubernetesRelease },
@@ -83,7 +83,7 @@ pub fn hops(
     let mut at = lowest.clone();
     let behind = kubelets.iter().any(|(version, _)| version.minor < highest.minor);
     if (highest > lowest || behind) && highest.minor < target.minor {
-        // A later patch of the minor finishes it as well, and may be what mends it.
+        // A later patch of the minor finishes it as well, and may be what fixes it.
         let finishing = carried.iter().filter(|one| one.minor == highest.minor && **one >= highest).max();
         at = finishing.cloned().unwrap_or(highest);
         hops.push(at.clone());
@@ -145,9 +145,12 @@ mod tests {
         assert_eq!(way(&["v1.35.4"], &["v1.35.4"], "v1.35.4", &ALL).unwrap(), "");
         assert_eq!(
             way(&three, &three, "v1.35.4", &["v1.35.4"]).unwrap_err(),
-            "the bundle holds no Kubernetes 1.34, which is needed between v1.33.13 and v1.35.4"
+            "the bundle does not contain Kubernetes 1.34, which is needed between v1.33.13 and v1.35.4"
         );
-        assert_eq!(way(&["v1.35.0"], &[], "v1.36.1", &ALL).unwrap_err(), "the bundle holds no Kubernetes v1.36.1");
+        assert_eq!(
+            way(&["v1.35.0"], &[], "v1.36.1", &ALL).unwrap_err(),
+            "the bundle does not contain Kubernetes v1.36.1"
+        );
     }
 
     #[test]
@@ -169,7 +172,7 @@ mod tests {
         assert_eq!(way(&servers, &["v1.33.13"; 3], "v1.35.4", &carried).unwrap(), "v1.34.4 v1.35.4");
         assert_eq!(
             way(&servers, &["v1.33.13"; 3], "v1.35.4", &["v1.35.4"]).unwrap_err(),
-            "the bundle holds no Kubernetes v1.34.2"
+            "the bundle does not contain Kubernetes v1.34.2"
         );
     }
 

@@ -41,7 +41,7 @@ pub struct Peers {
     camp: PeerFolder,
     board: Arc<TransferBoard>,
     members: BTreeMap<String, OnceCell<Option<ServingHost>>>,
-    /// Hosts with a folder of this run.
+    /// Hosts with a directory of this run.
     camps: Mutex<BTreeSet<String>>,
     /// The sessions that servers live in; they end with this.
     servers: Mutex<JoinSet<()>>,

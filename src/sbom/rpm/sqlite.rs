@@ -35,7 +35,7 @@ fn damaged(what: &'static str) -> DatabaseError {
 }
 
 /// Why a tree of pages is refused.
-const OUT_OF_PLACE: DatabaseError = DatabaseError::Shape { what: "its pages lie in a circle, or outside the file" };
+const OUT_OF_PLACE: DatabaseError = DatabaseError::Shape { what: "its pages form a cycle, or are outside the file" };
 
 impl<'a> SqliteFile<'a> {
     /// Reads the file's header (1.3).
@@ -114,9 +114,9 @@ impl<'a> SqliteFile<'a> {
         Ok(())
     }
 
-    /// The row of a leaf's cell: what lies in the page, and in the pages that it overflows to.
+    /// The row of a leaf's cell: what is in the page, and in the pages that it overflows to.
     fn cell(&self, page: &[u8], at: usize, row: &mut Vec<u8>) -> Result<(), DatabaseError> {
-        let cut = || damaged("a row does not lie in its page");
+        let cut = || damaged("a row is outside its page");
         let mut rest = page.get(at..self.usable).ok_or_else(cut)?;
         let length = varint(&mut rest).ok_or_else(cut)?;
         let _row_id = varint(&mut rest).ok_or_else(cut)?;
@@ -142,7 +142,7 @@ impl<'a> SqliteFile<'a> {
         Ok(())
     }
 
-    /// How many bytes of a row lie in its leaf (1.6, "Cell Format").
+    /// How many bytes of a row are in its leaf (1.6, "Cell Format").
     fn local(&self, length: usize) -> usize {
         let most = self.usable - 35;
         if length <= most {

@@ -167,17 +167,17 @@ fn one_line(number: usize, letters: &str, is_last: bool) -> Result<Vec<u8>, Stri
     let mut values = Vec::new();
     for letter in letters.chars() {
         let value =
-            symbols::value(letter).ok_or_else(|| format!("has {letter:?} in it, which is no letter of a receipt"))?;
+            symbols::value(letter).ok_or_else(|| format!("contains {letter:?}, which is not valid in a receipt"))?;
         values.push(value);
     }
     let count = values.len();
     let full = DATA + CHECK;
     let plausible = if is_last { (CHECK + 1..=full).contains(&count) } else { count == full };
     if !plausible {
-        return Err(format!("has {count} letters, where {full} are expected"));
+        return Err(format!("has {count} characters, where {full} are expected"));
     }
     let check: Vec<u8> = values.split_off(count - CHECK);
-    let check = <[u8; CHECK]>::try_from(check).map_err(|_| "has no check letters".to_owned())?;
+    let check = <[u8; CHECK]>::try_from(check).map_err(|_| "has no checksum".to_owned())?;
     match symbols::examine(number as u8, &values, check) {
         Ok(()) => Ok(values),
         Err(LineFault::Number) => Err("is in the place of another line".into()),

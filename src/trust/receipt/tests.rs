@@ -158,7 +158,7 @@ fn every_wrong_line_is_named() {
     assert_eq!(said(with(3, "")), "line 4 is missing");
     let swapped = format!(" 2{}", &lines[4][2..]);
     assert_eq!(said(with(1, &swapped)), "line 2 is in the place of another line");
-    assert_eq!(said(with(1, &lines[1][..20])), "line 2 has 14 letters, where 22 are expected");
+    assert_eq!(said(with(1, &lines[1][..20])), "line 2 has 14 characters, where 22 are expected");
     assert_eq!(
         said(with(1, &lines[1].replace(&lines[1][10..11], "U"))),
         "line 2 has 'U' in it, which is no letter of a receipt"

@@ -43,7 +43,7 @@ impl Tty {
         lines
     }
 
-    /// Another size: lines are broken anew, as tmux and most terminals do.
+    /// Another size: lines are broken again, as tmux and most terminals do.
     fn resize(&self, columns: u16, rows: u16) {
         let text: String = self.transcript().iter().map(|line| format!("{line}\r\n")).collect();
         let mut parser = vt100::Parser::new(rows, columns, 1000);

@@ -54,7 +54,7 @@ fn every_problem_is_found_and_the_rest_is_kept() {
          labels: []\nproxyMode: ipvs\nnam: x\ninner: {proxymode: x}\n",
     );
     insta::assert_snapshot!(found.join("\n"), @r#"
-    1:7 port must be a whole number, not the text "1_000"
+    1:7 port must be an integer, not the text "1_000"
     3:8 limit must be between -9223372036854775808 and 9223372036854775807, and is 99999999999999999999
     6:4 list[1] is empty
     7:5 list[2] must be text, not a list

@@ -12,14 +12,14 @@ const VARIABLES: &[(&str, &str, &str)] = &[
     (
         "DOCKER_CONFIG",
         "kk",
-        "Folder of Docker's `config.json`, whose logins are used for registries without another login. Default: `~/.docker`.",
+        "Directory of Docker's `config.json`, whose logins are used for registries without another login. Default: `~/.docker`.",
     ),
     ("HOME", "kk", "Where `~/.ssh/known_hosts`, `~/.ssh/config`, the default SSH keys and the cache are looked for."),
     ("HTTP_PROXY, HTTPS_PROXY, ALL_PROXY, NO_PROXY", "kk", "`kk artifact export` downloads through these proxies."),
     (
         "KK_CACHE",
         "kk, scripts",
-        "Folder for everything that can be fetched or built again. `kk artifact export` keeps downloads in its `export` folder. Default: `kk` in `$XDG_CACHE_HOME`, or in `~/.cache`.",
+        "Directory for everything that can be fetched or built again. `kk artifact export` keeps downloads in its `export` directory. Default: `kk` in `$XDG_CACHE_HOME`, or in `~/.cache`.",
     ),
     (
         "KK_LANG",
@@ -41,12 +41,12 @@ const VARIABLES: &[(&str, &str, &str)] = &[
     (
         "KK_SITES",
         "kk",
-        "The same as `--sites` of `kk sites` and `kk artifact export`: the folder with the records of your sites.",
+        "The same as `--sites` of `kk sites` and `kk artifact export`: the directory with the records of your sites.",
     ),
     ("LC_ALL, LC_MESSAGES, LANG", "kk", "The locale. See `KK_LANG`."),
     ("LOGNAME, USER", "kk", "Name of the operator in the site's lock; default user for jump hosts."),
     ("NO_COLOR", "kk", "No colours, if it is set."),
-    ("PATH", "kk", "Folders with programs named `kk-*`, each of which is a command."),
+    ("PATH", "kk", "Directories with programs named `kk-*`, each of which is a command."),
     (
         "REGISTRY_AUTH_FILE",
         "kk",
@@ -56,7 +56,7 @@ const VARIABLES: &[(&str, &str, &str)] = &[
     ("TERM", "kk", "`dumb`: plain lines instead of progress bars."),
     ("XDG_CACHE_HOME", "kk", "See `KK_CACHE`."),
     ("XDG_RUNTIME_DIR, XDG_CONFIG_HOME", "kk", "Where podman's logins are looked for: `containers/auth.json`."),
-    ("KK_BUNDLE", "scripts/quickstart", "Where the bundle is written. Default: in the lab's folder."),
+    ("KK_BUNDLE", "scripts/quickstart", "Where the bundle is written. Default: in the lab's directory."),
     (
         "KK_HEADLAMP_IMAGE",
         "scripts/upstream",
@@ -65,7 +65,7 @@ const VARIABLES: &[(&str, &str, &str)] = &[
     (
         "KK_LAB",
         "scripts",
-        "Folder for the files of labs. Default: `kk/lab` in `$XDG_STATE_HOME`, or in `~/.local/state`.",
+        "Directory for the files of labs. Default: `kk/lab` in `$XDG_STATE_HOME`, or in `~/.local/state`.",
     ),
     ("KK_LAB_GATEWAY", "scripts/lab", "If set, hosts have a default route, which leads nowhere."),
     ("KK_LAB_NAMESERVER", "scripts/lab", "What the hosts' `/etc/resolv.conf` names; `none` leaves it empty."),

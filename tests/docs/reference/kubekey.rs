@@ -72,7 +72,7 @@ const KUBELET: &[(&str, &str, &str)] = &[
     (
         "systemReserved",
         "cpu: 200m, memory: 250Mi",
-        "a reserved share of a processor protects no program, and pods cannot use it",
+        "a reserved share of a CPU protects no program, and pods cannot use it",
     ),
     ("kubeReserved", "cpu: 200m, memory: 250Mi", "`systemReserved` is for the kubelet and containerd too"),
     (

@@ -15,7 +15,7 @@ use std::fs;
 use crate::docs::pages::checkout;
 
 const NOTE: &str =
-    "<!-- Made from the code by tests/docs; KK_WRITE_DOCS=1 cargo test --test all docs:: writes it anew. -->\n\n";
+    "<!-- Made from the code by tests/docs; KK_WRITE_DOCS=1 cargo test --test all docs:: writes it again. -->\n\n";
 
 /// Compares a page with what the code says now, or writes it.
 fn agree(name: &str, body: String) {

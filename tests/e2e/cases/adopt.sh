@@ -40,7 +40,7 @@ describe_cluster
 ok "its API tells what its cluster file is to say"
 
 refused adopt-create 5 "${create[@]}"
-says "$work/log/adopt-create.log" 'node1: it is a node of the cluster at https://[^ ]*:6443, which kk did not make'
+says "$work/log/adopt-create.log" 'node1: it is a node of the cluster at https://[^ ]*:6443, which kk did not create'
 kk adopt-dry adopt "${reach[@]}" -a "$bundle" --dry-run
 on node1 test -e /etc/kubernetes/manifests/etcd.yaml || fail "a dry run changed node1"
 seconds_of kk adopt adopt "${reach[@]}" -a "$bundle"

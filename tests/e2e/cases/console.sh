@@ -50,7 +50,7 @@ fresh_lab
 
 printf '  addons: [{name: headlamp}]\n' >>"$cluster_file"
 refused console-alone 3 "${create[@]}"
-says "$work/log/console-alone.log" 'it has its address and its login from monitoring'
+says "$work/log/console-alone.log" 'it uses the address and the credentials of monitoring'
 printf '  monitoring: {enabled: true}\n' >>"$cluster_file"
 seconds_of create_cluster console-create
 says "$work/log/console-create.log" "^web console +$pages/headlamp/, with the same login"

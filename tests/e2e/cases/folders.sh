@@ -79,7 +79,7 @@ disk node2 "$registry" /mnt/registry
 create=(create cluster "${flags[@]}" -a "$bundle")
 on node1 touch "$etcd/somebody's"
 refused folders-held 5 "${create[@]}"
-says "$work/log/folders-held.log" "node1: $etcd holds files that are not kk's: somebody's \[folders\]"
+says "$work/log/folders-held.log" "node1: $etcd contains files that are not kk's: somebody's \[folders\]"
 on node1 rm "$etcd/somebody's"
 ok "a data folder that holds something is refused, and what it holds is named"
 
@@ -103,8 +103,8 @@ for host in node1 node2; do
     [[ ! $left ]] || fail "$host still holds what is kk's: $left"
     on "$host" test ! -e /canary || fail "a command in the name of a folder was run on $host"
 done
-says "$work/log/folders-delete.log" "node1: $etcd still holds files that are not kk's, and stays: .*notes of ours" \
-    "node1: $containerd still holds" 'node2: /data/images; .* still holds'
+says "$work/log/folders-delete.log" "node1: $etcd is kept, because it has files that are not kk's: .*notes of ours" \
+    "node1: $containerd is kept" 'node2: /data/images; .* is kept'
 ok "what is kk's has gone, and every file, disk and folder of others is unchanged"
 
 kk folders-delete-again delete cluster "${flags[@]}" --all

@@ -135,7 +135,7 @@ run_cluster() {
     fi
     begin_watching
     refused "kubekey-$network-create" 5 create cluster "${reach[@]}" -a "$bundle" --yes
-    says "$work/log/kubekey-$network-create.log" 'node1, node2: it is a node of the cluster at https://[^ ]*:6443, which kk did not make'
+    says "$work/log/kubekey-$network-create.log" 'node1, node2: it is a node of the cluster at https://[^ ]*:6443, which kk did not create'
     if [[ $runtime == docker ]]; then
         # KubeKey takes Docker where its file names no runtime, and kk containerd.
         (umask 077; grep -v containerManager "$cluster_file" >"$state/unnamed.yaml")

@@ -104,7 +104,7 @@ eventually 120 "pods that tolerate a cordon run" kubectl rollout status deployme
 kubectl run alone --image nginx:1.22.1 >/dev/null
 eventually 60 "a pod of nobody's runs there" kubectl wait --for condition=Ready pod/alone --timeout 1s
 refused node4-bare-pod 5 delete node node4 -f "$cluster_file" "${hosts_flags[@]}"
-says "$work/log/node4-bare-pod.log" 'pod default/alone' '--force deletes them for good'
+says "$work/log/node4-bare-pod.log" 'pod default/alone' '--force deletes them permanently'
 seconds_of kk node4-leaves delete node node4 -f "$cluster_file" "${hosts_flags[@]}" --force
 say "  delete node node4 took $seconds s"
 says "$work/log/node4-leaves.log" 'node4 is the last worker' 'the host node4 in spec.hosts'

@@ -32,7 +32,7 @@ bob=$!
 wait "$ann" || ann_code=$?
 wait "$bob" || bob_code=$?
 refusal='another run holds the hosts; nothing was changed'
-waiting='Waiting for another run to end'
+waiting='Waiting for another run to finish'
 case $ann_code,$bob_code in
     0,7) winner=ann loser=bob ;;
     7,0) winner=bob loser=ann ;;
@@ -84,7 +84,7 @@ refused operators-other 5 delete cluster -f "$scratch/other/cluster.yaml" "${rea
 refused operators-lost 5 delete cluster -f "$scratch/other/cluster.yaml" "${reach[@]}" --all --site-lost
 refused operators-over 5 create cluster -f "$scratch/other/cluster.yaml" -a "$bundle" "${reach[@]}"
 for log in other lost over; do
-    says "$work/log/operators-$log.log" 'do not belong to the cluster other of this folder; no host was changed' 'node1 belongs to cluster quickstart$'
+    says "$work/log/operators-$log.log" 'do not belong to the cluster other of this directory; no host was changed' 'node1 belongs to cluster quickstart$'
 done
 cp "$cluster_file" "$scratch/other/cluster.yaml"
 refused operators-copy 5 delete cluster -f "$scratch/other/cluster.yaml" "${reach[@]}" --all

@@ -1,4 +1,4 @@
-//! The scripts, run for real under dash and under bash, over a temporary folder.
+//! The scripts, run for real under dash and under bash, over a temporary directory.
 
 mod heavy;
 mod interrupted;
@@ -16,7 +16,7 @@ use super::script::{
 use super::*;
 use crate::host::Step;
 
-/// A piece of a host: a folder, a shell, and the scripts' own places in the folder.
+/// A piece of a host: a directory, a shell, and the scripts' own places in the directory.
 pub struct Ground {
     folder: tempfile::TempDir,
     shell: Vec<&'static str>,

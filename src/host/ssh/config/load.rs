@@ -11,7 +11,7 @@ use crate::host::ssh::glob::glob_matches;
 const MOST_FILES: usize = 256;
 /// Files within files; ssh(1) has the same limit.
 const DEEPEST: usize = 16;
-/// Entries of a folder that a pattern is held against.
+/// Entries of a directory that a pattern is held against.
 const MOST_ENTRIES: usize = 10_000;
 
 pub(super) struct SshConfigReader<'a> {
@@ -86,7 +86,7 @@ impl<'a> SshConfigReader<'a> {
     }
 }
 
-/// Entries of a folder whose names match, sorted. A name that begins with a dot is matched by a pattern that does.
+/// Entries of a directory whose names match, sorted. A name that begins with a dot is matched by a pattern that does.
 fn entries(folder: &Path, pattern: &str) -> Vec<PathBuf> {
     let Ok(read) = std::fs::read_dir(folder) else { return Vec::new() };
     let matches = |name: &str| pattern.starts_with('.') == name.starts_with('.') && glob_matches(pattern, name);

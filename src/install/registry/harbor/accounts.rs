@@ -1,4 +1,4 @@
-//! Who may do what in Harbor, and where images lie in it.
+//! Who may do what in Harbor, and where images are in it.
 
 use std::collections::BTreeMap;
 
@@ -65,7 +65,7 @@ pub fn wanted<'a>(
     }
 }
 
-/// Refuses to let Harbor remove tags of projects with images of the bundle, which lie in these places.
+/// Refuses to let Harbor remove tags of projects with images of the bundle, which are in these places.
 ///
 /// # Errors
 /// A project with `keepTags` has such images.

@@ -37,10 +37,10 @@ pub use accounts::{ADMIN, ADMIN_FILE, NODES, OPERATOR, check_projects, fits as p
 pub use peers::{peers, share_data};
 pub use trivy::{JAVA, lacks_java};
 
-/// The folder of its Compose project; KubeKey has the same.
+/// The directory of its Compose project; KubeKey has the same.
 const HOME: &str = "/opt/harbor";
 const UNIT: &str = "harbor.service";
-/// The CA of a storage service; `prepare` sees this folder.
+/// The CA of a storage service; `prepare` sees this directory.
 const S3_CA: &str = "/opt/harbor/ssl/storage-ca.crt";
 const SCRIPT: &str = concat!(include_str!("host.sh"), include_str!("upgrade.sh"));
 
@@ -61,7 +61,7 @@ pub const HARBOR: Concern = Concern {
     scope: ConcernHosts::Registry,
     refuses,
     fields: &[
-        fixed(DATA.field, ("the new folder would not have its images", MOUNT), MadeWith::Settings, |cluster, _| {
+        fixed(DATA.field, ("the new directory would not have its images", MOUNT), MadeWith::Settings, |cluster, _| {
             (DATA.path)(cluster).to_owned()
         }),
         followed("spec.registry.harbor.trivy", "Harbor restarts, with Trivy or without"),
@@ -149,7 +149,7 @@ fn refuses(cluster: &Cluster, found: &mut Refusals) {
     found.when(
         !registry.registry_data_dir.chars().all(PLAIN),
         "spec.registry.registryDataDir",
-        "Harbor needs a folder name with only ASCII letters, digits, dots, dashes and underscores.",
+        "Harbor needs a directory name with only ASCII letters, digits, dots, dashes and underscores.",
     );
     found.when(
         registry.pull.port != PULL_PORT || !registry.pull.username.is_empty(),

@@ -60,7 +60,7 @@ pub(super) fn places(cluster: &Cluster) -> String {
     let database = database.map_or("on this host".into(), |one| format!("{} on {}:{}", one.name, one.host, one.port));
     let images = harbor.bucket();
     let images = images.map_or("on this host".into(), |one| {
-        format!("in bucket {} at {}, folder \"{}\"", one.bucket, one.endpoint, one.folder)
+        format!("in bucket {} at {}, directory \"{}\"", one.bucket, one.endpoint, one.folder)
     });
     format!("its database {database}, its images {images}")
 }

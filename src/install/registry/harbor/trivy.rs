@@ -34,7 +34,7 @@ pub fn lacks_java(cluster: &Cluster, inventory: &Inventory) -> bool {
     wanted && image_in(inventory, JAVA).is_none()
 }
 
-/// The databases, where Trivy looks for them. `data`: Harbor's data folder.
+/// The databases, where Trivy looks for them. `data`: Harbor's data directory.
 ///
 /// # Errors
 /// The bundle lacks the database of vulnerabilities.

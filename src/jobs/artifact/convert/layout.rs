@@ -1,4 +1,4 @@
-//! Where things lie in an artifact of KubeKey 3, by their paths. Pure.
+//! Where things are in an artifact of KubeKey 3, by their paths. Pure.
 
 use crate::digest::Digest;
 

@@ -128,7 +128,7 @@ impl ArtifactDocuments {
 
 fn read(path: &Path, cache: &Cache, found: &mut ArtifactDocuments, events: &Events) -> Result<(), JobError> {
     let unreadable = |error: io::Error| {
-        JobError::new(Kind::Bundle, format!("{} cannot be read to its end", path.display())).because(error)
+        JobError::new(Kind::Bundle, format!("{} cannot be read completely", path.display())).because(error)
     };
     let mut archive = tar::Archive::new(unpacked(path).map_err(unreadable)?);
     for entry in archive.entries().map_err(unreadable)? {
@@ -146,7 +146,7 @@ fn read(path: &Path, cache: &Cache, found: &mut ArtifactDocuments, events: &Even
                 if measured.0 != digest {
                     return Err(damaged(
                         path,
-                        &format!("{} has other bytes than its name says", printable::value(&name)),
+                        &format!("the content of {} does not match its digest", printable::value(&name)),
                     ));
                 }
             }
@@ -184,13 +184,13 @@ pub(in crate::jobs::artifact) fn unpacked(path: &Path) -> io::Result<Box<dyn Rea
 fn keep(cache: &Cache, name: &str, entry: &mut impl Read, path: &Path) -> Result<(Digest, u64), JobError> {
     let copied = cache.keep(name, |part| io::copy(entry, part).map(drop)).map_err(|error| kept(path, error))?;
     let cached = copied.map_err(|error| {
-        JobError::new(Kind::Bundle, format!("{} cannot be read to its end", path.display())).because(error)
+        JobError::new(Kind::Bundle, format!("{} cannot be read completely", path.display())).because(error)
     })?;
     Ok((cached.measured.sha256, cached.measured.size))
 }
 
 fn kept(path: &Path, error: FetchError) -> JobError {
-    JobError::new(Kind::Internal, format!("what {} holds cannot be kept", path.display())).because(error)
+    JobError::new(Kind::Internal, format!("the content of {} cannot be stored", path.display())).because(error)
 }
 
 fn damaged(path: &Path, reason: &str) -> JobError {

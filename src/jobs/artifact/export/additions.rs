@@ -24,7 +24,7 @@ pub(super) fn manifest_and_lock(
 }
 
 /// Keeps the inventory for later exports. An export without a cache leaves this alone behind, and goes without it where there
-/// is no folder; what an earlier one without a cache left beside the output goes.
+/// is no directory; what an earlier one without a cache left beside the output goes.
 pub(super) fn record(
     assembled: &Assembled,
     options: &ExportOptions,

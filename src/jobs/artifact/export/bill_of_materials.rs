@@ -39,7 +39,7 @@ fn bytes(assembled: &Assembled, depth: Depth, interrupt: &Interrupt, events: &Ev
         if interrupt.is_set() {
             return Err(io::Error::other("interrupted"));
         }
-        // By its digest: what the base holds was not fetched, and may lie in the cache all the same.
+        // By its digest: what the base holds was not fetched, and may be in the cache all the same.
         let cached = assembled.cache.find(digest).map_err(io::Error::other)?;
         let cached = cached.ok_or_else(|| io::Error::new(io::ErrorKind::NotFound, digest.to_string()))?;
         cached.open()

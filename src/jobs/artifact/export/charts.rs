@@ -79,7 +79,7 @@ pub(super) async fn in_registry(
         Err(error) => return Err(named(one_line(&error))),
     };
     let archive = layers.into_iter().find(|layer| layer.media_type == ARCHIVE_MEDIA_TYPE);
-    let archive = archive.ok_or_else(|| named("the registry has something else than a chart there".into()))?;
+    let archive = archive.ok_or_else(|| named("the registry has an artifact there that is not a chart".into()))?;
     if archive.size > LARGEST {
         return Err(named(format!("it is larger than {} MiB", LARGEST >> 20)));
     }

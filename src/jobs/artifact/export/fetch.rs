@@ -25,7 +25,7 @@ use crate::manifest::Lock;
 use crate::manifest::lock::{LockedChart, LockedComponent, LockedFile, LockedPackages};
 use crate::quantity::bytes;
 
-const NO_ROOM: &str = "Free some space there, or set KK_CACHE to a folder on another disk.";
+const NO_ROOM: &str = "Free some space there, or set KK_CACHE to a directory on another disk.";
 
 /// Fetches what a resolution names.
 pub(super) struct Fetcher<'a> {
@@ -69,7 +69,7 @@ impl FetchItem<'_> {
         }
     }
 
-    /// Where it lies in the bundle.
+    /// Where it is in the bundle.
     pub fn path(&self) -> String {
         match self {
             Self::Component(one) => one.wanted.path(),
@@ -338,7 +338,7 @@ impl Fetcher<'_> {
         }
     }
 
-    /// A file of this machine, or a chart's folder.
+    /// A file of this machine, or a chart's directory.
     async fn local(&self, cache: &Arc<Cache>, path: &Path, expected: &Expected) -> Result<Cached, BlobError> {
         let cached = match path.is_dir() {
             true => self.cache.insert(&pack_folder(path).await?)?,
@@ -365,13 +365,13 @@ impl Fetcher<'_> {
     fn error(&self, mut failures: Vec<FetchFailure>) -> JobError {
         if let Some(at) = failures.iter().position(|failure| failure.disk) {
             // The disk fails all that is under way in the same way.
-            return JobError::new(Kind::Internal, "not everything could be downloaded")
+            return JobError::new(Kind::Internal, "some downloads failed")
                 .details([failures.swap_remove(at).message])
                 .hint(NO_ROOM);
         }
         let changed = failures.iter().any(|failure| failure.changed);
         let passing = failures.iter().any(|failure| failure.passing);
-        let mut error = JobError::new(Kind::Network, "not everything could be downloaded")
+        let mut error = JobError::new(Kind::Network, "some downloads failed")
             .details(failures.into_iter().map(|failure| failure.message));
         if passing {
             error = error.hint("Run the same command again: it continues with what has been downloaded.");

@@ -29,7 +29,7 @@ pub(super) struct CarriedFile {
     pub checksum: Option<Digest>,
 }
 
-/// What a file is, and so where it lies in the bundle.
+/// What a file is, and so where it is in the bundle.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum CarriedKind {
     File { name: String },
@@ -41,7 +41,7 @@ pub(super) enum CarriedKind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum FileOrigin {
     Url(String),
-    /// Relative to the manifest; a chart may be a folder.
+    /// Relative to the manifest; a chart may be a directory.
     Path(String),
     /// A chart in the repository at this address, which has an index.
     Repository(String),
@@ -52,7 +52,7 @@ pub(super) enum FileOrigin {
 }
 
 impl CarriedKind {
-    /// Where it lies in the bundle.
+    /// Where it is in the bundle.
     pub fn path(&self) -> String {
         match self {
             Self::File { name } => format!("files/{name}"),
@@ -179,9 +179,9 @@ pub(super) fn of(
     for path in &paths {
         let folders = path.match_indices('/').map(|(at, _)| &path[..at]);
         mistakes.extend(
-            folders
-                .filter(|folder| paths.contains(*folder))
-                .map(|folder| format!("{folder:?} is the path of a file, and a folder of {path:?}: it cannot be both")),
+            folders.filter(|folder| paths.contains(*folder)).map(|folder| {
+                format!("{folder:?} is the path of a file, and a directory of {path:?}: it cannot be both")
+            }),
         );
     }
     carried
@@ -251,9 +251,11 @@ pub(super) fn unknown_places(source: &ManifestSource, file: &ApplicationFile) ->
                 let place = format!("{path}:{}", line + 1);
                 told.push(match nearest(name, known.iter().copied()) {
                     Some(near) => {
-                        format!("{place}: {{{{ {name} }}}} names no setting and stays as it is. Did you mean {near}?")
+                        format!(
+                            "{place}: {{{{ {name} }}}} is not a setting and is left unchanged. Did you mean {near}?"
+                        )
                     }
-                    None => format!("{place}: {{{{ {name} }}}} names no setting and stays as it is."),
+                    None => format!("{place}: {{{{ {name} }}}} is not a setting and is left unchanged."),
                 });
             }
         }

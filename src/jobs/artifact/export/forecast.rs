@@ -83,7 +83,7 @@ pub struct ImageForecast {
     pub to_fetch: u64,
 }
 
-/// What a folder has to hold.
+/// What a directory has to hold.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct NeededRoom {
@@ -105,7 +105,7 @@ struct LeastSize {
     new: u64,
 }
 
-/// Looks at the cache; fetches nothing. Without a cache, what is fetched lies beside the output until it is packed. What has a place
+/// Looks at the cache; fetches nothing. Without a cache, what is fetched is beside the output until it is packed. What has a place
 /// in the bundle takes room once.
 pub(super) fn forecast(
     prepared: &PreparedExport,
@@ -146,7 +146,7 @@ impl Forecast {
                 }
                 continue;
             }
-            // A file of this machine is read anew each time.
+            // A file of this machine is read again each time.
             let known = digest.as_ref().filter(|_| !item.is_local());
             let held = known.map(|digest| cached_size(fetcher.cache, digest)).transpose()?.flatten();
             let size = held.or(item.size());
@@ -239,7 +239,7 @@ fn free(folder: &Path) -> Option<u64> {
     fs4::available_space(folder).ok()
 }
 
-/// What lies on one disk takes its room together.
+/// What is on one disk takes its room together.
 fn rooms(cache: NeededRoom, bundle: NeededRoom, on_one_disk: bool) -> Vec<NeededRoom> {
     let both = on_one_disk.then(|| NeededRoom {
         what: "together".into(),
@@ -255,11 +255,11 @@ pub(super) fn refuse_full(forecast: &Forecast) -> Result<(), JobError> {
     let Some(full) = full(&forecast.disk) else { return Ok(()) };
     let (least, free) = (bytes(full.least), bytes(full.free.unwrap_or_default()));
     let (what, hint) = match full.what.as_str() {
-        "cache" => ("what is downloaded", "Free some space there, or set KK_CACHE to a folder on another disk."),
-        "output" => ("the bundle", "Free some space there, or name another place with -o."),
+        "cache" => ("what is downloaded", "Free some space there, or set KK_CACHE to a directory on another disk."),
+        "output" => ("the bundle", "Free some space there, or choose another path with -o."),
         _ => (
             "what is downloaded and for the bundle",
-            "Free some space there, or set KK_CACHE to a folder on another disk. --no-cache needs no more space than \
+            "Free some space there, or set KK_CACHE to a directory on another disk. --no-cache needs no more space than \
              the bundle.",
         ),
     };

@@ -34,7 +34,7 @@ const LEAST: u64 = 1 << 20;
 /// its way, in a file of its own.
 const MOST_UNTOLD: u64 = 256 << 20;
 
-/// Where contents will lie in a bundle that is not written yet.
+/// Where contents will be in a bundle that is not written yet.
 pub(super) struct Placement {
     /// Digest of all paths and places: an interrupted export of the same layout is continued.
     layout: Digest,
@@ -137,7 +137,7 @@ fn is_placed(item: &FetchItem<'_>, size: u64) -> bool {
     let is_fetched_as_it_is = match item {
         FetchItem::Blob(blob) => !blob.document,
         FetchItem::Component(component) => component.wanted.local.is_none(),
-        // Charts are read where they lie.
+        // Charts are read where they are.
         FetchItem::File(file) => {
             matches!(file.carried.what, CarriedKind::File { .. }) && matches!(file.place, FileLocation::Url(_))
         }

@@ -136,7 +136,7 @@ pub(super) fn read_lock(path: &Path) -> Result<Option<Lock>, JobError> {
     })
 }
 
-/// Writes the lock beside the manifest if it says something new. It is in the bundle too, so that a folder which
+/// Writes the lock beside the manifest if it says something new. It is in the bundle too, so that a directory which
 /// cannot be written to is no reason to fail.
 pub(super) fn write_lock(path: &Path, previous: Option<&Lock>, lock: &Lock, events: &Events) -> Result<(), JobError> {
     if previous == Some(lock) {

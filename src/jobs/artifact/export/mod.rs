@@ -84,7 +84,7 @@ pub struct ExportOptions {
     pub signing: Option<Signing>,
     /// How much the carried bill of materials tells; none is carried where this is `None`.
     pub sbom: Option<Depth>,
-    /// The folder with the records of `kk sites`, which keeps the release; `None`: the manifest's, if it has records.
+    /// The directory with the records of `kk sites`, which keeps the release; `None`: the manifest's, if it has records.
     pub records: Option<PathBuf>,
 }
 
@@ -129,7 +129,7 @@ pub struct ExportSummary {
     /// Bytes that came over the network this time.
     pub fetched: u64,
     pub seconds: f64,
-    /// The folder of the release among the records of `kk sites`, where there are records.
+    /// The directory of the release among the records of `kk sites`, where there are records.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub release: Option<PathBuf>,
     /// Digest of the inventory, made whole, by which receipts name the release.

@@ -57,8 +57,8 @@ pub(super) fn components(
                 Ok(location) => Location { file_name: NAME.to_owned(), ..location },
                 Err(_) => {
                     mistakes.push(format!(
-                        "kk {version} for {arch} is not this program ({OWN_VERSION} for {}): name its file with \
-                         --kk {arch}=PATH",
+                        "kk {version} for {arch} is not this binary ({OWN_VERSION} for {}): specify its file with --kk \
+                         {arch}=PATH",
                         own_arch()
                     ));
                     continue;
@@ -118,7 +118,7 @@ fn program(
     arch: &str,
 ) -> Result<(Entry, Box<dyn Read + Send>), JobError> {
     let lacking =
-        || JobError::new(Kind::File, format!("the program kk for {arch} is not here, so its image cannot be made"));
+        || JobError::new(Kind::File, format!("there is no kk binary for {arch}, so its image cannot be built"));
     let component = wanted.components.iter().find(|one| one.name == NAME && one.arch == *arch);
     let component = component.ok_or_else(lacking)?;
     let path = component.path();

@@ -26,12 +26,13 @@ pub(super) fn warnings(components: &[WantedComponent]) -> impl Iterator<Item = S
         let path = path.display();
         Some(match misfit {
             Misfit::Foreign => format!(
-                "{path} is packed as kk for {arch}, and is no Linux program for {arch}. Alerts to chat groups and nodes with \
-                 Docker will not work. Name the right file with --kk {arch}=PATH."
+                "{path} is packed as kk for {arch}, but is not a Linux binary for {arch}. Alerts to chat groups \
+                 and nodes with Docker will not work. Specify the right file with --kk {arch}=PATH."
             ),
             Misfit::Dynamic => format!(
-                "{path} is packed as kk for {arch}, and is not a static program. Alerts to chat groups will not work, and hosts \
-                 may lack its libraries. Name the program of a release with --kk {arch}=PATH, or build kk for a musl target."
+                "{path} is packed as kk for {arch}, but is not a static binary. Alerts to chat groups will not \
+                 work, and hosts may lack its libraries. Specify a release binary with --kk {arch}=PATH, or \
+                 build kk for a musl target."
             ),
         })
     })

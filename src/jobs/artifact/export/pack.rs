@@ -37,7 +37,7 @@ impl From<PackError> for JobError {
     fn from(failed: PackError) -> Self {
         match failed {
             PackError::Changed(what) => Self::new(Kind::Internal, what.trim_end_matches('.'))
-                .hint("The disk of the cache returns wrong data. Set KK_CACHE to a folder on another disk."),
+                .hint("The disk of the cache returns wrong data. Set KK_CACHE to a directory on another disk."),
             PackError::Error(error) => error,
         }
     }
@@ -223,8 +223,8 @@ fn failure(error: &WriteError) -> JobError {
     let full = matches!(error, WriteError::Io { source, .. } if source.kind() == io::ErrorKind::StorageFull);
     let failed = JobError::new(Kind::Internal, error.to_string());
     match error {
-        _ if full => failed.hint("Free some space, or name another place with -o. Everything is downloaded already."),
-        WriteError::Io { .. } => failed.hint("Name another place with -o. Everything is downloaded already."),
+        _ if full => failed.hint("Free some space, or choose another path with -o. Everything is downloaded already."),
+        WriteError::Io { .. } => failed.hint("Choose another path with -o. Everything is downloaded already."),
         _ => failed,
     }
 }

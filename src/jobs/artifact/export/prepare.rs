@@ -32,13 +32,13 @@ pub struct ExportInputs {
     pub concurrency: usize,
     /// Texts of mirror rules; see [`MirrorRules`].
     pub mirrors: Vec<String>,
-    /// Resolve everything anew, whatever the lock says.
+    /// Resolve everything again, whatever the lock says.
     pub update_lock: bool,
     /// In place of the built-in catalog.
     pub catalog: Option<PathBuf>,
     /// Executables of `kk` to carry, by architecture.
     pub executables: BTreeMap<String, PathBuf>,
-    /// In place of the user's cache folder.
+    /// In place of the user's cache directory.
     pub cache: Option<PathBuf>,
 }
 
@@ -48,7 +48,7 @@ pub(super) struct PreparedExport {
     pub wanted: WantedContent,
     pub cache: Arc<Cache>,
     pub lock_path: PathBuf,
-    /// The lock beside the manifest, unless it is to be made anew.
+    /// The lock beside the manifest, unless it is to be recreated.
     pub previous: Option<Lock>,
     /// What the receiving site has.
     pub base: Option<DeltaBase>,
@@ -150,7 +150,7 @@ impl PreparedExport {
         self.race("resolve", "Resolve versions and tags", resolver.resolve(wanted)).await
     }
 
-    /// All of a resolution into the cache, large contents into a bundle that lies there.
+    /// All of a resolution into the cache, large contents into a bundle that is there.
     pub async fn fetch(&self, resolution: Resolution, placed: Option<&PlacedBundle>) -> Result<Fetched, JobError> {
         let fetcher = Fetcher { placed, ..self.fetcher(&self.events) };
         self.race("download", "Download components and images", fetcher.fetch(resolution)).await
@@ -193,7 +193,7 @@ impl PreparedExport {
 pub(super) struct BundleOutput {
     pub path: PathBuf,
     pub format: ArchiveFormat,
-    /// There is no cache: what is fetched lies beside the output, as it will be in the bundle, until it is packed.
+    /// There is no cache: what is fetched is beside the output, as it will be in the bundle, until it is packed.
     pub staged: bool,
 }
 
@@ -203,7 +203,10 @@ pub(super) fn find_output(options: &ExportOptions) -> Result<BundleOutput, JobEr
         ArchiveFormat::of_name(&options.output).map_err(|error| JobError::new(Kind::Usage, error.to_string()))?;
     let folder = options.output.parent().filter(|folder| !folder.as_os_str().is_empty());
     if let Some(folder) = folder.filter(|folder| !folder.is_dir()) {
-        return Err(JobError::new(Kind::Usage, format!("{} is not a folder to write a bundle to", folder.display())));
+        return Err(JobError::new(
+            Kind::Usage,
+            format!("{} is not a directory to write a bundle to", folder.display()),
+        ));
     }
     let path = files::refuse_output(&options.output, options.overwrite)?;
     Ok(BundleOutput { path, format, staged: options.no_cache })
@@ -242,7 +245,7 @@ fn mirror_rules(own: &[String], catalog: &Catalog, events: &Events) -> Result<Mi
     Ok(parse(own)?.over(parse(rules)?))
 }
 
-/// The folder in which downloads are kept, and the record of what was exported.
+/// The directory in which downloads are kept, and the record of what was exported.
 pub(super) fn cache_root(inputs: &ExportInputs) -> Result<PathBuf, JobError> {
     inputs.cache.clone().map_or_else(crate::jobs::cache::path, Ok)
 }

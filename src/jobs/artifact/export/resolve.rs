@@ -160,7 +160,7 @@ impl Resolver<'_> {
         let (probe, sha256) = (probe.map_err(named)?, self.trusted(wanted, checksum?)?);
         if let (None, Some(url)) = (sha256, &wanted.location.checksum_url) {
             let message = format!(
-                "{} {} for {} has no checksum file at {url}: the digest of the download is taken.",
+                "{} {} for {} has no checksum file at {url}: using the digest of the download.",
                 wanted.name, wanted.version, wanted.arch
             );
             self.events.emit(Event::Warning { message });
@@ -221,7 +221,7 @@ impl Resolver<'_> {
             }
             (origin, ..) => {
                 let source = printable::address(origin.text());
-                return Err(format!("{}: nothing but charts comes from {source}", carried.what.title()).into());
+                return Err(format!("{}: only charts are available from {source}", carried.what.title()).into());
             }
         };
         let (sha256, size, source, is_locked) = match (carried.checksum, &locked, published) {
@@ -286,7 +286,7 @@ impl Resolver<'_> {
     }
 }
 
-/// Bytes that a file of this machine takes in a bundle; a folder is a chart's, and packed.
+/// Bytes that a file of this machine takes in a bundle; a directory is a chart's, and packed.
 async fn size_on_disk(path: &Path) -> Result<u64, String> {
     let named = |error: &dyn std::error::Error| format!("{}: {}", path.display(), one_line(error));
     let metadata = tokio::fs::metadata(path).await.map_err(|error| named(&error))?;
@@ -297,7 +297,7 @@ async fn size_on_disk(path: &Path) -> Result<u64, String> {
         return Ok(packed.len() as u64);
     }
     if !metadata.is_file() {
-        return Err(format!("{} is no file", path.display()));
+        return Err(format!("{} is not a file", path.display()));
     }
     // One that may not be read is as good as missing.
     disk::open(path).map_err(|error| named(&error))?;

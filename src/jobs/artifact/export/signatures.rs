@@ -57,7 +57,7 @@ pub(super) fn check(required: &[Required], lock: &Lock, assembled: &Assembled) -
         let images: Vec<&LockedImage> = images.collect();
         if images.is_empty() {
             let message = format!("spec.signatures.required: no image has a name that begins with {prefix:?}");
-            return Err(JobError::new(Kind::File, message).hint("write whole names, such as docker.io/library/nginx"));
+            return Err(JobError::new(Kind::File, message).hint("write full names, such as docker.io/library/nginx"));
         }
         let is_signed = |one: &LockedImage| is_whole(&one.image, assembled) && is_signed(one, keys, lock, assembled);
         let missing = images.into_iter().filter(|one| !is_signed(one)).map(|one| &one.image);

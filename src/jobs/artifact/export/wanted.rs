@@ -29,7 +29,7 @@ pub(super) struct WantedComponent {
 }
 
 impl WantedComponent {
-    /// Where it lies in the bundle.
+    /// Where it is in the bundle.
     pub fn path(&self) -> String {
         format!("files/{}/{}/{}/{}", self.name, self.version, self.arch, self.location.file_name)
     }
@@ -236,7 +236,7 @@ fn versions(
     for (program, needed, is_needed) in [("kubelet", "containerd", kubelet_alone), ("containerd", "runc", true)] {
         let default = catalog.defaults(newest).and_then(|defaults| defaults.versions.get(needed));
         if let Some(version) = default.filter(|_| is_needed && has(&versions, program) && !has(&versions, needed)) {
-            let message = format!("{program} needs {needed}, which the manifest does not name: taking {version}.");
+            let message = format!("{program} needs {needed}, which is not in the manifest: using {version}.");
             events.emit(Event::Note { message });
             versions.push((needed.to_owned(), version.clone()));
         }

@@ -6,7 +6,7 @@ use crate::oci::{Image, Reference, reference};
 
 /// The images that any of these patterns names, in the inventory's order; all where there is no pattern.
 ///
-/// A pattern is a reference, whole or its last folders (`pause:3.10` is `registry.k8s.io/pause:3.10`); without a tag it means
+/// A pattern is a reference, whole or its last directories (`pause:3.10` is `registry.k8s.io/pause:3.10`); without a tag it means
 /// all of them. Or it is a text in which `*` stands for anything.
 pub fn choose<'a>(inventory: &'a Inventory, patterns: &[String]) -> Result<Vec<&'a Image>, JobError> {
     let unknown: Vec<String> = patterns

@@ -82,13 +82,13 @@ impl NamedRegistry {
         if self.to.contains('@') {
             return Err(JobError::new(
                 Kind::Usage,
-                "a registry is named without a login or digest: there is an @ in it",
+                "a registry address must not contain credentials or a digest: it has an @",
             )
             .hint("--username and --password-file log in; so does docker login"));
         }
         if self.to.contains("://") || host.is_empty() {
             return Err(JobError::new(Kind::Usage, format!("{} is not a registry", printable::address(&self.to)))
-                .hint("write HOST[:PORT][/FOLDER], without a scheme; --plain-http uses HTTP"));
+                .hint("write HOST[:PORT][/PATH], without a scheme; --plain-http uses HTTP"));
         }
         let password = self.password_file.as_deref().map(password::of_account).transpose()?;
         let (username, password) = match &self.username {

@@ -85,7 +85,7 @@ fn write(bundle: &Arc<Bundle<Verified>>, options: &ImagesExportOptions, events: 
         .into_iter()
         .filter_map(|digest| inventory.blob(digest))
         .fold(0u64, |sum, one| sum.saturating_add(one.size));
-    files::refuse_full(&options.output, "the images have", size, "name another place with -o")?;
+    files::refuse_full(&options.output, "the images have", size, "choose another path with -o")?;
     let open = |digest: &Digest| -> io::Result<(u64, Box<dyn Read + Send>)> {
         let blob = bundle.inventory().blob(digest).ok_or_else(|| io::Error::from(io::ErrorKind::NotFound))?;
         let reader = bundle.open_blob(digest).map_err(io::Error::other)?;

@@ -1,4 +1,4 @@
-//! Under which name an image lies in the registry that it is pushed to.
+//! Under which name an image is in the registry that it is pushed to.
 
 use crate::cluster::Registry;
 use crate::install::registry::{self, NameClash, PlacedImage};
@@ -10,7 +10,7 @@ use crate::oci::{Image, Reference, RegistryPath};
 pub struct Naming {
     /// The registry; its own images keep their names.
     pub registry: String,
-    /// Folders before every name; empty for none.
+    /// Directories before every name; empty for none.
     pub prefix: String,
     /// Leave out the source registry.
     pub flat: bool,
@@ -21,7 +21,7 @@ pub struct Naming {
 impl Naming {
     /// Repository with tag or digest: `mirror/docker.io/library/nginx:1.29`.
     ///
-    /// The source registry becomes a folder, so that images of the same name from two registries stay apart; a port of it
+    /// The source registry becomes a directory, so that images of the same name from two registries stay apart; a port of it
     /// follows a dash, since no repository's name holds a colon.
     fn target(&self, reference: &Reference) -> String {
         let mut name = String::new();

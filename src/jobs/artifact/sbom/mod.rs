@@ -75,7 +75,7 @@ pub fn write(path: &Path, document: &[u8]) -> Result<(), JobError> {
 fn paged(bundle: &Bundle<Verified>, document: &[u8]) -> Result<Vec<u8>, JobError> {
     if document.len() > LARGEST_PAGED {
         let message = format!("the SBOM has more than {} MiB, too much for a page", LARGEST_PAGED >> 20);
-        return Err(JobError::new(Kind::Bundle, message).hint("with -o FILE.json it is written for programs"));
+        return Err(JobError::new(Kind::Bundle, message).hint("-o FILE.json writes it as JSON"));
     }
     let now = OffsetDateTime::now_utc().unix_timestamp();
     let bill = bill::BillPage::of(document, bundle.inventory(), &bundle.digest(), now)

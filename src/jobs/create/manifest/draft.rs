@@ -17,7 +17,7 @@ pub(in crate::jobs) struct ManifestDraft {
     pub distributions: Vec<(String, String)>,
     pub components: Vec<(String, String)>,
     pub runtimes: Vec<(String, String)>,
-    /// Versions of etcd that lie on the way to its own.
+    /// Versions of etcd that are on the way to its own.
     pub etcd_via: Vec<String>,
     /// Headings with their images, each image under the first that named it.
     pub images: Vec<(String, Vec<String>)>,

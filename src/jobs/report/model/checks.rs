@@ -1,4 +1,4 @@
-//! The checks of `kk status`. What is the same on several hosts, or for several folders or services, is one line.
+//! The checks of `kk status`. What is the same on several hosts, or for several directories or services, is one line.
 
 use serde::Serialize;
 
@@ -21,7 +21,7 @@ pub struct ConcernChecks {
 pub struct CheckResult {
     /// Empty where it is about the whole cluster.
     pub hosts: Vec<String>,
-    /// Folders, services, …; may be empty.
+    /// Directories, services, …; may be empty.
     pub subjects: Vec<String>,
     pub passed: bool,
     pub detail: String,

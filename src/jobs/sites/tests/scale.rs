@@ -2,7 +2,7 @@
 
 use super::*;
 
-/// Names the folder that they are written to.
+/// Names the directory that they are written to.
 const FOLDER: &str = "KK_BENCH_RECORDS";
 
 /// Sites, products and releases of each, images of a release, layers in all, packages in a layer.
@@ -37,7 +37,7 @@ fn advisories(directory: &std::path::Path, count: usize) {
 #[test]
 #[ignore = "writes 70 MB"]
 fn records_of_a_thousand_sites() {
-    let root = std::env::var(FOLDER).expect("a folder");
+    let root = std::env::var(FOLDER).expect("a directory");
     let mut world = World::new();
     world.records = Records::at(&root);
     world.records.begin().unwrap();

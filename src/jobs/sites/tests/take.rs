@@ -40,7 +40,7 @@ fn receipts_are_filed_under_the_site_whose_key_signed_them() {
     assert_eq!(refused.len(), 4);
     assert!(world.find("libc6").hits.iter().any(|hit| hit.site == "south-1"));
 
-    // A folder that leads elsewhere is not written to.
+    // A directory that leads elsewhere is not written to.
     world.site("trap-1", Language::English);
     let elsewhere = tempfile::tempdir().unwrap();
     symlink(elsewhere.path(), world.records.site_folder("trap-1").join(site::RECEIPTS)).unwrap();

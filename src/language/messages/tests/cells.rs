@@ -27,7 +27,7 @@ const KEPT: [&str; 18] = [
     "repository",
     "string",
     "no change",
-    // A folder and a thread.
+    // A directory and a thread.
     "/var/lib",
     "progress",
 ];

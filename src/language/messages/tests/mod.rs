@@ -178,7 +178,7 @@ const ENGLISH: &[&str] = &[
     "Operate a cluster",
     "Prepare a delivery",
     "Show the help of kk or of a command",
-    "The program itself",
+    "Help and shell",
     "create manifest",
     // Results on standard output.
     "signed by",
@@ -253,7 +253,7 @@ hint: Check that node2 is still up and reachable.",
         "cluster.yaml has 3 errors
   cluster.yaml:8:7: unknown key \"adress\" in spec.hosts[0]
     hint: did you mean \"address\"?
-  cluster.yaml:9:13: spec.hosts[0].port must be a whole number, not the text \"ssh\"
+  cluster.yaml:9:13: spec.hosts[0].port must be an integer, not the text \"ssh\"
   cluster.yaml:12:5: spec.hosts[1].internalAddress must be an IP address, not \"10.0.0\"",
         "\"Install containerd 2.1.4\" failed on node1; 12 steps are left
   node1: \"Install containerd 2.1.4\" failed at \"unit containerd.service\" (exit status 1)
@@ -265,7 +265,7 @@ node2: the cluster file says arch: arm64, but the host is amd64 [arch]
 node2: port 6443 is for the API server, and the process haproxy listens there [ports]
 the clock is something that no text is about [clock]",
         "the images could not be pushed to registry.example
-  because: registry registry.example does not have it (reading manifest v1 of library/nginx, by way of the proxy \
+  because: registry registry.example does not have it (reading manifest v1 of library/nginx, through the proxy \
          proxy.example:3128): NAME_UNKNOWN: repository cannot be read",
     ];
     insta::assert_snapshot!(errors.map(told).join("\n\n"), @r#"

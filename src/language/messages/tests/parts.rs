@@ -22,7 +22,7 @@ fn every_part_of_a_step_has_a_chinese_text() {
     assert!(missing.is_empty(), "manifests/text/messages.zh.yaml lacks these in its section `parts`: {missing:#?}");
 }
 
-/// The titles of commands and waits that stand in this folder's code.
+/// The titles of commands and waits that stand in this directory's code.
 fn titles(folder: &Path) -> BTreeSet<String> {
     let call = Regex::new(r#"Part::(?:command|wait)\(\s*(?:format!\(\s*)?"((?:[^"\\]|\\.)*)""#).unwrap();
     let mut files = Vec::new();

@@ -88,7 +88,7 @@ fn what_others_installed() {
         let store = on(facts, "store");
         store.units = vec![unit("docker.service", true), unit("firewalld.service", true)];
     }), @r"
-    Error: master: it is a node of the cluster at https://10.9.9.9:6443, which kk did not make [cluster]
+    Error: master: it is a node of the cluster at https://10.9.9.9:6443, which kk did not create [cluster]
     Error: worker: k3s is installed there [cluster]
     Error: worker: Docker runs there (/lib/systemd/system/docker.service), but kk did not install it [runtime]
     Error: worker: containerd runs there (/lib/systemd/system/containerd.service), but kk did not install it [runtime]
@@ -98,8 +98,8 @@ fn what_others_installed() {
         master.etcd_data = true;
         master.cni = vec!["10-calico.conflist".into()];
     }), @r"
-    Error: master: /var/lib/etcd holds data of an etcd that kk did not install [etcd]
-    Warning: master: /etc/cni/net.d holds 10-calico.conflist, and the runtime uses the first file by name [cni]
+    Error: master: /var/lib/etcd contains data of an etcd that kk did not install [etcd]
+    Warning: master: /etc/cni/net.d contains 10-calico.conflist, and the runtime uses the first file by name [cni]
     ");
     insta::assert_snapshot!(found(|_, facts| {
         let master = on(facts, "master");
@@ -197,7 +197,7 @@ fn data_folders_are_nobody_elses() {
     insta::assert_snapshot!(told, @"
     Error: master: spec.etcd.dataDir leads to /data/containerd/etcd, and spec.registry.containerdDataDir to /data/containerd [folders]
     Error: worker: spec.registry.containerdDataDir leads to /usr/share: it belongs to the operating system [folders]
-    Error: store: /mnt/registry holds files that are not kk's: a b, c [folders]
+    Error: store: /mnt/registry contains files that are not kk's: a b, c [folders]
     ");
 }
 

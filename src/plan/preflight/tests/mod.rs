@@ -149,7 +149,7 @@ fn the_virtual_address() {
         cluster.spec.control_plane_endpoint.address = "10.0.0.100".into();
         on(facts, "master").neighbour = Some(Neighbour::Machine("02:42:c6:12:06:0b".into()));
     });
-    insta::assert_snapshot!(found, @"Error: master: the virtual address 10.0.0.100 is in use by another machine (02:42:c6:12:06:0b) [endpoint]");
+    insta::assert_snapshot!(found, @"Error: master: the virtual IP 10.0.0.100 is in use by another machine (02:42:c6:12:06:0b) [endpoint]");
 }
 
 #[test]

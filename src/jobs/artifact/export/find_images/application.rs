@@ -106,8 +106,7 @@ fn add(
 ) {
     let found = &mut renderer.found;
     if images.iter().any(|one| one.certain && one.image.to_string().contains(PLACEHOLDER)) {
-        found
-            .fault(format!("an image depends on the answer to {}, which has no choices", invented.join(", ")), because);
+        found.fault(format!("an image depends on the value of {}, which has no choices", invented.join(", ")), because);
     }
     images.retain(|one| !one.image.to_string().contains(PLACEHOLDER));
     // The first answers that name an image explain it.

@@ -10,9 +10,9 @@ use crate::cluster::validate::API_VERSION;
 use crate::disk::{self, DocumentKind};
 use crate::jobs::{JobError, Kind};
 
-/// Folders in folders, at most.
+/// Directories in directories, at most.
 const DEEPEST: usize = 32;
-/// Files of one folder and of those in it, at most: whoever names a home folder means another one.
+/// Files of one directory and of those in it, at most: whoever names a home directory means another one.
 const MOST: usize = 10_000;
 
 /// A chart on this machine.
@@ -48,7 +48,7 @@ pub(super) struct GivenPaths {
 }
 
 impl GivenPaths {
-    /// Reads what these paths name: a chart, a file of objects, a folder with either, or `-` for standard input.
+    /// Reads what these paths name: a chart, a file of objects, a directory with either, or `-` for standard input.
     ///
     /// # Errors
     /// A path leads nowhere, or to something else.
@@ -111,7 +111,7 @@ impl GivenPaths {
         Ok(())
     }
 
-    /// A folder that is a chart, or all that lies in it and below, by name. What begins with a dot is passed over.
+    /// A directory that is a chart, or all that is in it and below, by name. What begins with a dot is passed over.
     fn folder(&mut self, path: &Path, depth: usize) -> Result<(), JobError> {
         if path.join("Chart.yaml").exists() {
             let packed = folder::pack(path).map_err(|error| unreadable(path).because(error))?;
@@ -130,7 +130,7 @@ impl GivenPaths {
             if path.file_name().is_none_or(|name| name.as_encoded_bytes().starts_with(b".")) {
                 continue;
             }
-            // A link to a folder may lead back to this one.
+            // A link to a directory may lead back to this one.
             if path.is_dir() && !path.is_symlink() && depth < DEEPEST {
                 self.folder(&path, depth + 1)?;
             } else if path.extension().is_some_and(|end| ["yaml", "yml", "json", "tgz"].iter().any(|one| end == *one)) {

@@ -34,7 +34,7 @@ const CONCURRENCY: usize = 8;
 /// What the command was asked to do.
 #[derive(Clone, Debug, Default)]
 pub struct FindImagesOptions {
-    /// Charts, files of objects, folders with them, and `-` for standard input.
+    /// Charts, files of objects, directories with them, and `-` for standard input.
     pub paths: Vec<PathBuf>,
     /// Its charts and addons are searched.
     pub manifest: Option<PathBuf>,

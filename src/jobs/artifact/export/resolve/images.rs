@@ -35,7 +35,7 @@ impl Resolver<'_> {
             let image = Image { arches: wanted.arches.clone(), ..image.clone() };
             return Ok((LockedImage { image, attached: attached.clone() }, blobs));
         }
-        // Other platforms of the same image, unless the lock is to be made anew.
+        // Other platforms of the same image, unless the lock is to be recreated.
         let pinned = locked.map(|(_, locked)| reference.pinned(locked.image.digest));
         let asked_for = pinned.as_ref().unwrap_or(reference);
         match self.ask(asked_for, &wanted.selection).await {

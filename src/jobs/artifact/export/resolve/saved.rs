@@ -176,7 +176,7 @@ fn unpack(archive: &Path, cache: &Cache) -> Result<(Vec<u8>, Files), SavedError>
         let path = entry.path()?.into_owned();
         let kind = entry.header().entry_type();
         if kind.is_symlink() || kind.is_hard_link() {
-            // Docker before version 25 writes a layer once, and links to it. Only a symbolic link is relative to its own folder.
+            // Docker before version 25 writes a layer once, and links to it. Only a symbolic link is relative to its own directory.
             let target = entry.link_name()?.unwrap_or_default().into_owned();
             let from = if kind.is_symlink() { path.parent().unwrap_or(Path::new("")) } else { Path::new("") };
             files.insert(path.clone(), SavedFile::Link(plain(&from.join(target))));
