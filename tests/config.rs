@@ -533,7 +533,12 @@ fn errors_name_their_cause_and_not_its_consequences() {
 
 #[test]
 fn a_backslash_in_a_login_is_noted() {
-    let notes = view::run(Path::new(&fixture("cluster-backslash.yaml"))).expect("is shown").notes.join("\n");
+    let notes = {
+        let mut kk = std::process::Command::new(env!("CARGO_BIN_EXE_kk"));
+        let output =
+            kk.args(["config", "view", "-f", &fixture("cluster-backslash.yaml")]).env("KK_LANG", "en").output();
+        String::from_utf8(output.unwrap().stderr).unwrap()
+    };
     assert!(notes.contains("user has a tab") && notes.contains("password has a tab"), "{notes}");
     assert!(!notes.contains("hunter"), "{notes}");
 }

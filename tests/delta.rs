@@ -165,5 +165,5 @@ fn a_damaged_bundle_leaves_no_trace_of_itself() {
     assert_eq!(fs::read_dir(folder.path().join("store/bundles")).unwrap().count(), 0);
     // A directory of other things is not made a store.
     let error = fails(&folder, &["artifact", "import", "-a", "old.tar.gz", "--store", "."]);
-    assert!(error.contains("is no store of kk"), "{error}");
+    assert!(error.contains("is not a kk store"), "{error}");
 }

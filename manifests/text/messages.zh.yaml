@@ -1949,7 +1949,7 @@ messages:
   "{sign} is a full-width sign": "{sign} 是全角符号"
   "{sign} is a full-width colon": "{sign} 是全角冒号"
   "{sign} is not a quote of YAML": "{sign} 不是 YAML 的引号"
-  "unexpected {} (U+{:04X}): YAML needs ordinary spaces here": 这里应当是普通空格，现在是{}（U+{:04X}）
+  "{} (U+{:04X}): YAML needs ordinary spaces here": 这里应当是普通空格，现在是{}（U+{:04X}）
   # install
   "the data of etcd can be read on {readable} of {all} members only": "{all} 个成员中，只有 {readable} 个的 etcd 数据可以读取"
   "an addon needs a name, which its release gets.": addon 需要名称，它的 release 使用这个名称。

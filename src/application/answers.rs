@@ -289,7 +289,7 @@ mod tests {
         );
         let told = mistakes("password: hunter2");
         assert!(told.contains("is a secret") && !told.contains("hunter2"), "{told}");
-        assert!(mistakes("domain: {file: x}").contains("write the answer itself"));
+        assert!(mistakes("domain: {file: x}").contains("write the value itself"));
     }
 
     #[test]

@@ -261,7 +261,7 @@ pub struct AppChart {
     /// Instead of `path`: where it is published, as in a manifest.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub repo: String,
-    /// A file of values beside this file. `{{ name }}` in it is the answer to a setting; `{{ secrets }}` is the name of
+    /// A file of values beside this file. `{{ name }}` in it is the value of a setting; `{{ secrets }}` is the name of
     /// the Secret that has the secret ones. Write `{{ registry }}` before the names of images: in clusters that `kk` did
     /// not install, it stands for the site's registry.
     #[serde(skip_serializing_if = "String::is_empty")]

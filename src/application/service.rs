@@ -49,7 +49,7 @@ pub struct Service {
     /// Environment variables.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub env: BTreeMap<String, String>,
-    /// Files in the pods: path → a text or binary file beside the Application, or `{{ name }}` for the answer to a setting.
+    /// Files in the pods: path → a text or binary file beside the Application, or `{{ name }}` for the value of a setting.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub files: BTreeMap<String, String>,
     /// A volume for each pod, which stays when the application is removed.

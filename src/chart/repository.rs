@@ -208,8 +208,8 @@ entries:
         let said = |name, version| found(name, version).unwrap_err().to_string();
         assert_eq!(said("api", "1"), "it has no chart api");
         assert_eq!(said("web", "2.0.0"), "it has no version 2.0.0 of web; it has 1.2.4, v1.2.3, 0.0.2");
-        assert!(said("web", "0.0.2").contains("\"file:///etc/passwd\" for web 0.0.2, which is no address"));
-        assert!(said("web", "0.0.1").contains("is no address"));
+        assert!(said("web", "0.0.2").contains("invalid URL \"file:///etc/passwd\" for web 0.0.2"));
+        assert!(said("web", "0.0.1").contains("invalid URL"));
         for text in ["", "- x", "entries: 7", "entries: {web: [{urls: []}]}", "apiVersion: v1", "<html>nothing</html>"]
         {
             let error = find(text, "https://charts.example.org", "web", "1").unwrap_err();

@@ -104,7 +104,7 @@ mod tests {
         for addon in [json!({"name": "headlamp"}), with_values] {
             let sentences = refused(false, addon.clone());
             assert!(
-                sentences.len() == 1 && sentences[0].starts_with("spec.addons[0].name: it has its "),
+                sentences.len() == 1 && sentences[0].starts_with("spec.addons[0].name: it uses the address"),
                 "{sentences:?}"
             );
             assert_eq!(refused(true, addon), Vec::<String>::new());

@@ -231,6 +231,6 @@ mod tests {
         };
         assert_eq!(told("v3.6.15", &["v3.5.26"]), "");
         assert_eq!(told("v3.5.26", &["v3.6.15"]), "\"v3.6.15\" is not a version of etcd before v3.5.26");
-        assert!(told("", &["v3.5.26"]).contains("there is no version to which it would be the way"));
+        assert!(told("", &["v3.5.26"]).contains("but the version is missing"));
     }
 }

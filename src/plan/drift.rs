@@ -156,11 +156,11 @@ mod tests {
             shown([change(Some("one\ntwo\n")), PartFinding::Holds, PartFinding::Holds]),
         ];
         insta::assert_snapshot!(all.concat(), @r#"
-        true : 3 files, folders, links and units are unchanged
+        true : 3 files, directories, links and units are unchanged
         false file /etc/kk/a: other content; lines added: 2, missing: 1
-        false folder /etc/kk: is missing, or has another mode or owner
+        false directory /etc/kk: is missing, or has another mode or owner
         false unit kubelet.service: does not run, or has not read its configuration
-        true : 2 files, folders, links and units are unchanged
+        true : 2 files, directories, links and units are unchanged
         unknown: the check of "unit kubelet.service" got no answer
         false file /etc/kk/a: is missing
         false file /etc/kk/a: has another mode or owner

@@ -28,11 +28,7 @@ impl ForeignSign {
                 "remove this line".to_owned(),
             ),
             _ if sign.is_whitespace() => (
-                format!(
-                    "unexpected {} (U+{:04X}): YAML needs ordinary spaces here",
-                    name_of_space(sign),
-                    u32::from(sign)
-                ),
+                format!("{} (U+{:04X}): YAML needs ordinary spaces here", name_of_space(sign), u32::from(sign)),
                 "replace it with spaces".to_owned(),
             ),
             _ if is_space(sign) => {
@@ -156,13 +152,13 @@ mod tests {
             "a\u{200b}: 1",
         ];
         insta::assert_snapshot!(all.map(|text| said(text).unwrap_or_default()).join("\n"), @r#"
-        2:1 a no-break space (U+00A0) stands where YAML wants ordinary spaces (replace it with spaces)
+        2:1 a no-break space (U+00A0): YAML needs ordinary spaces here (replace it with spaces)
         2:10 ： is a full-width colon (write : and a space)
         1:1 ``` belongs to the page or chat that the text was copied from (remove this line)
         1:10 ， is a full-width sign (write , instead)
         1:7 “ is not a quote of YAML (write " instead)
-        1:1 a full-width space (U+3000) stands where YAML wants ordinary spaces (replace it with spaces)
-        1:2 an invisible character (U+200B) stands here (remove it)
+        1:1 a full-width space (U+3000): YAML needs ordinary spaces here (replace it with spaces)
+        1:2 unexpected invisible character (U+200B) (remove it)
         "#);
         for fine in ["a: '：' # ，", "a: \"“b”\"", "# “a”", "a: 中文", "a: don't"] {
             assert_eq!(said(fine), None, "{fine}");

@@ -166,7 +166,7 @@ async fn kk_is_carried_and_locked_as_any_component() {
     let spec = format!("{{arches: [amd64, arm64], components: {{kk: {{version: {version}}}}}}}}}");
     world.write("manifest.yaml", &format!("{HEAD} {spec}"));
     let (code, stderr) = failure(world.export(&["-o", "one.tar"]));
-    assert!(code == 3 && stderr.contains("name its file with --kk "), "{code} {stderr}");
+    assert!(code == 3 && stderr.contains("specify its file with --kk "), "{code} {stderr}");
     world.write("amd", "kk for amd64");
     world.write("arm", "kk for arm64");
     let both = ["-o", "one.tar", "--kk", "amd64=amd", "--kk", "arm64=arm", "--yes"];

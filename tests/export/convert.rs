@@ -74,6 +74,6 @@ async fn a_damaged_artifact_is_refused() {
     ran(Command::new("tar").arg("-C").arg(&folder).arg("-czf").arg(world.path("damaged.tar.gz")).arg("."));
     let refused = world.run(&["artifact", "convert", "-a", "damaged.tar.gz"]);
     let said = String::from_utf8(refused.stderr).unwrap();
-    assert!(!refused.status.success() && said.contains("has other bytes than its name says"), "{said}");
+    assert!(!refused.status.success() && said.contains("does not match its digest"), "{said}");
     assert!(!world.path("manifest-converted.yaml").exists());
 }

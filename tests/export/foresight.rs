@@ -120,7 +120,7 @@ spec:
     assert_eq!(code, 3, "{stderr}");
     assert!(stderr.contains("has 3 errors") && !stderr.contains("hush"), "{stderr}");
     assert!(stderr.contains("spec.charts[0].repo contains a user name or password"), "{stderr}");
-    assert!(stderr.contains("spec.files[1].url is no address"), "{stderr}");
+    assert!(stderr.contains("spec.files[1].url is not a valid address"), "{stderr}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -142,7 +142,7 @@ async fn an_output_is_written_to_where_its_link_leads() {
         .collect();
     assert!(told.iter().all(|one| *one == told[0]) && told[0].0 == 4, "{told:?}");
     assert!(
-        told[0].1.starts_with("error: the bundle one.tar is cut off: ") && told[0].1.lines().count() == 2,
+        told[0].1.starts_with("error: the bundle one.tar is truncated: ") && told[0].1.lines().count() == 2,
         "{told:?}"
     );
 }

@@ -315,7 +315,7 @@ async fn binaries_that_only_the_base_has_are_reported_as_unread() {
     let arguments =
         ["artifact", "export", "-m", "manifest.yaml", "-o", "two.tar", "--sbom", "packages", "--base", "one.tar"];
     success(world.kk(&arguments).env("KK_CACHE", world.path("other")).output().unwrap());
-    success(world.run(&["artifact", "sbom", "-a", "two.tar", "-o", "two.json"]));
+    success(world.run(&["artifact", "sbom", "-a", "two.tar", "-a", "one.tar", "-o", "two.json"]));
     let sbom = String::from_utf8(world.read("two.json")).unwrap();
     assert!(sbom.contains("kk:packages:unread"), "{sbom}");
 }

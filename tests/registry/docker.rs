@@ -148,7 +148,7 @@ fn a_registry_is_followed_to_allowed_hosts_only() {
         String::from_utf8_lossy(&pulled.stderr).into_owned()
     };
     let said = pull(&[]);
-    assert!(said.contains("it leads to localhost; if that host belongs to the registry"), "{said}");
+    assert!(said.contains("it redirects to localhost; if that host belongs to the registry"), "{said}");
     assert_eq!(asked.load(Ordering::SeqCst), 0, "the other server was asked");
     pull(&["--allow-host", "localhost"]);
     assert!(asked.load(Ordering::SeqCst) > 0, "the other server was not asked");

@@ -279,7 +279,7 @@ async fn what_is_no_http_is_not_asked_for_again() {
     let image = images::indexed(&mut blobs, "a.example/x:v1", 1, &["amd64"], 1000);
     let wanted = ImagePush { image: &image, repository: "x".into(), tag: Some("v1".into()) };
     let error = Pusher::new(client, 1, event::silent()).push_image(&blobs, &wanted).await.unwrap_err();
-    assert!(matches!(&error, RegistryError::Protocol { reason, .. } if reason.contains("no HTTP")), "{error}");
+    assert!(matches!(&error, RegistryError::Protocol { reason, .. } if reason.contains("invalid HTTP")), "{error}");
     assert_eq!(double.count("POST"), 1);
 }
 

@@ -81,7 +81,7 @@ async fn a_script_that_is_killed() {
     let sshd = Sshd::start("");
     let session = sshd.session().await;
     let error = run(&session, "kill -KILL $$").await.unwrap_err();
-    assert!(error.to_string().contains("ended by the signal KILL"), "{error}");
+    assert!(error.to_string().contains("killed by the signal KILL"), "{error}");
     assert_eq!(run(&session, "sh -c 'kill -TERM $$'").await.unwrap().status, 143);
 }
 

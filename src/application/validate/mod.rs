@@ -365,7 +365,7 @@ mod tests {
     #[test]
     fn mistakes_are_told_before_anything_is_packed() {
         assert_eq!(told("version: 2026.12.0", "version: 2026.12.0"), "");
-        assert_eq!(told("{{ domain }}", "{{ domian }}"), "{{ domian }} names no setting");
+        assert_eq!(told("{{ domain }}", "{{ domian }}"), "{{ domian }} is not a setting");
         assert!(
             told("address: \"{{ domain }}\"", "address: \"{{ dbPassword }}\"")
                 .contains("everybody in the cluster can read")
@@ -375,7 +375,7 @@ mod tests {
             told("      port: 5432\n", "      port: 5432\n      copies: 3\n").starts_with("db is a store, and each")
         );
         assert!(told("store: db", "store: bd").contains("there is no store \"bd\""));
-        assert_eq!(told("[psql, shop]", "[psql, \"{{ dbName }}\"]"), "{{ dbName }} names no setting");
+        assert_eq!(told("[psql, shop]", "[psql, \"{{ dbName }}\"]"), "{{ dbName }} is not a setting");
         assert!(told("[pg_dump, shop]", "[\"{{ dbPassword }}\"]").starts_with("dbPassword is a secret"));
         assert!(told("size: 8Gi", "size: much").contains("invalid volume size"));
         assert!(told("service: gateway", "service: nobody").contains("there is no service \"nobody\""));
@@ -383,10 +383,10 @@ mod tests {
             told("{name: dbPassword, secret: true}", "{name: dbPassword, secret: true, default: x}")
                 .contains("same at all sites")
         );
-        assert!(told("kubernetes: \">=1.33\"", "kubernetes: new").contains("names no versions"));
+        assert!(told("kubernetes: \">=1.33\"", "kubernetes: new").contains("invalid version range"));
         assert!(told("back: restore", "back: restroe").contains("known are compatible, command, restore, never"));
         assert!(told("0 3 * * *", "03:00").contains("invalid schedule"));
-        assert!(told("ready: /health", "ready: \"/{{ domain }}\"").contains("answers cannot be used there"));
+        assert!(told("ready: /health", "ready: \"/{{ domain }}\"").contains("settings cannot be used there"));
         assert!(
             told("orders.conf: orders.conf", "orders.conf: ../orders.conf").contains("must be beside the Application")
         );

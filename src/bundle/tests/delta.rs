@@ -60,7 +60,7 @@ fn what_a_delta_leaves_out_is_read_from_its_base_or_from_a_store() {
                 .to_string()
                 .contains("no other bundle or store")
         );
-        assert!(read(&delta, "no/such").unwrap_err().to_string().contains("holds no no/such"));
+        assert!(read(&delta, "no/such").unwrap_err().to_string().contains("does not contain no/such"));
 
         let store = Store::make(&folder.path().join("store")).unwrap();
         fill(&store, &whole);

@@ -233,7 +233,7 @@ mod tests {
                 spec.etcd.data_dir = "/data/etcd".into();
                 spec.registry.containerd_data_dir = "/data".into();
             }),
-            ["spec.registry.containerdDataDir cannot hold spec.etcd.dataDir"]
+            ["spec.registry.containerdDataDir cannot contain spec.etcd.dataDir"]
         );
         let script = |spec: &mut ClusterSpec| {
             spec.etcd.data_dir = "/data/etcd".into();

@@ -307,7 +307,7 @@ impl Part {
     /// What the part is about, for a plan and for messages: "file /etc/containerd/config.toml".
     pub fn describe(&self) -> String {
         match self {
-            Part::Directory(part) => format!("folder {}", part.path),
+            Part::Directory(part) => format!("directory {}", part.path),
             Part::File(part) => format!("file {}", part.path),
             Part::Block(part) => format!("lines \"{}\" in {}", part.marker, part.path),
             Part::Absent(part) => format!("no {}", part.path),

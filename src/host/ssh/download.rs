@@ -119,7 +119,7 @@ mod tests {
             .map(|result| result.unwrap_err().to_string());
         insta::assert_snapshot!(told.join("\n"), @r"
         4 of 5 bytes arrived
-        more than the 5 bytes that were announced came
+        received more than the 5 bytes that were announced
         0 of 5 bytes arrived
         ");
     }

@@ -123,9 +123,9 @@ mod tests {
         let told = |size, class| obstacle(size, class, false).remove(0).unwrap();
         assert_eq!(
             told("16Gi", ""),
-            "the volume of db has 8Gi and cannot become 16Gi: volumes of the StorageClass fast do not grow"
+            "the volume of db has 8Gi and cannot be resized to 16Gi: the StorageClass fast does not allow volume expansion"
         );
         assert!(told("4Gi", "").ends_with("has 8Gi and cannot shrink: keep the size"));
-        assert!(told("8Gi", "slow").contains("cannot become another one's"));
+        assert!(told("8Gi", "slow").contains("which cannot be changed"));
     }
 }

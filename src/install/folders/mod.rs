@@ -43,7 +43,7 @@ impl ProgramFolder {
 /// The directory is there and marked as kk's, unless it holds somebody else's data: then it is used, and never emptied.
 pub fn marked(cluster: &Cluster, data: &ProgramFolder) -> Part {
     Part::command(
-        format!("Mark {} as the data folder of {}", (data.path)(cluster), data.name),
+        format!("Mark {} as the data directory of {}", (data.path)(cluster), data.name),
         data.script(cluster, "kk_claimed"),
         data.script(cluster, "kk_claim"),
     )
@@ -52,7 +52,7 @@ pub fn marked(cluster: &Cluster, data: &ProgramFolder) -> Part {
 /// The directory is marked as kk's with all that is in it: the cluster that it is for was taken over.
 pub fn adopted(cluster: &Cluster, data: &ProgramFolder) -> Part {
     Part::command(
-        format!("Mark {} as the data folder of {}", (data.path)(cluster), data.name),
+        format!("Mark {} as the data directory of {}", (data.path)(cluster), data.name),
         data.script(cluster, "kk_adopted"),
         data.script(cluster, "kk_adopt"),
     )
@@ -62,7 +62,7 @@ pub fn adopted(cluster: &Cluster, data: &ProgramFolder) -> Part {
 pub fn adopted_of(cluster: &Cluster, data: &ProgramFolder, settings: &str) -> Part {
     let named = format!("grep -qE {} {settings} 2>/dev/null", quote(&format!("^[^#]*[ :]{}/*$", (data.path)(cluster))));
     Part::command(
-        format!("Mark {} as the data folder of {}", (data.path)(cluster), data.name),
+        format!("Mark {} as the data directory of {}", (data.path)(cluster), data.name),
         data.script(cluster, &format!("! {named} || kk_adopted")),
         data.script(cluster, "kk_adopt"),
     )

@@ -83,7 +83,7 @@ fn yaml_has_the_value_in_any_quotes() {
     }
     let partly = |value| made("registry.yaml", "a: https://{{ v }}:5000\n", value);
     assert_eq!(partly("192.0.2.1").unwrap(), "a: https://192.0.2.1:5000\n");
-    assert!(partly("x #").unwrap_err().contains("put the whole text in double quotes"));
+    assert!(partly("x #").unwrap_err().contains("put the whole string in double quotes"));
 }
 
 #[test]

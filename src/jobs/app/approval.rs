@@ -73,14 +73,14 @@ mod tests {
         assert_eq!(told(&cluster, Intent::Run), Ok(None));
         cluster.spec.approval.keys = vec![head.public().line()];
         assert_eq!(told(&cluster, Intent::Show), Ok(None));
-        assert!(told(&cluster, Intent::Run).unwrap_err().contains("asks for approval"));
+        assert!(told(&cluster, Intent::Run).unwrap_err().contains("requires approval"));
         assert!(told(&cluster, run()).unwrap_err().contains("its signature"));
         let sign = |key: &SigningKey, namespace, text: &[u8]| {
             let signature = key.sign(namespace, text).unwrap().armored();
             std::fs::write(signature_of(&plan), signature).unwrap();
         };
         sign(&other, Namespace::Plan, b"{}");
-        assert!(told(&cluster, run()).unwrap_err().contains("none of spec.approval.keys"));
+        assert!(told(&cluster, run()).unwrap_err().contains("not in spec.approval.keys"));
         sign(&head, Namespace::Report, b"{}");
         assert!(told(&cluster, run()).unwrap_err().contains("not for kk-plan"));
         sign(&head, Namespace::Plan, b"{}");

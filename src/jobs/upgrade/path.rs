@@ -51,7 +51,7 @@ pub async fn run(options: &UpgradePathOptions, events: &Events) -> Result<Upgrad
         ..RunningVersions::default()
     };
     let hops = upgrade::hops(&standing, &to, &known).map_err(|no| {
-        let error = JobError::new(Kind::Usage, no.to_string().replace("the bundle holds", "the catalog knows"));
+        let error = JobError::new(Kind::Usage, no.to_string().replace("the bundle does not", "the catalog does not"));
         error.hint("name the release of an unknown minor with --via")
     })?;
     if hops.is_empty() {
@@ -128,7 +128,7 @@ mod tests {
     fn there_is_not_always_a_way() {
         assert!(path("v1.36.3", "v1.35.4", &[]).unwrap_err().contains("cannot be downgraded"));
         assert!(path("v1.36.3", "v1.36.3", &[]).unwrap_err().contains("needs no upgrade"));
-        assert!(path("v1.20.0", "v1.36.3", &[]).unwrap_err().contains("the catalog knows no Kubernetes 1.21"));
+        assert!(path("v1.20.0", "v1.36.3", &[]).unwrap_err().contains("the catalog does not contain Kubernetes 1.21"));
         assert!(path("1.35", "v1.36.3", &[]).unwrap_err().contains("is not a release"));
     }
 }

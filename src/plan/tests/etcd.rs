@@ -50,14 +50,14 @@ fn api_servers_stop_first_and_start_last() {
        node1, node2, node3
          Upload the snapshot and verify it [etcd/restore-upload]
            - etcd is installed here
-           - folder /var/lib/kk/etcd-restore
+           - directory /var/lib/kk/etcd-restore
            - file /var/lib/kk/etcd-restore/e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855.db
            - etcdutl reads the snapshot, and finds in it what was taken
 
     2. Stop the control plane [stop-api] (after snapshot)
        node1, node2, node3
          Stop the control plane [etcd/restore-stop-api]
-           - folder /var/lib/kk/etcd-restore
+           - directory /var/lib/kk/etcd-restore
            - Stop the API server, the controller manager and the scheduler
 
     3. Stop etcd [stop-etcd] (after stop-api)
@@ -87,7 +87,7 @@ fn api_servers_stop_first_and_start_last() {
     7. Restart kubelets [kubelets] (after api)
        node4
          Restart the kubelet [etcd/restore-kubelet]
-           - folder /var/lib/kk/etcd-restore
+           - directory /var/lib/kk/etcd-restore
            - Restart the kubelet
 
     8. Wait for the cluster [ready] (after api, kubelets)

@@ -161,7 +161,7 @@ fn every_wrong_line_is_named() {
     assert_eq!(said(with(1, &lines[1][..20])), "line 2 has 14 characters, where 22 are expected");
     assert_eq!(
         said(with(1, &lines[1].replace(&lines[1][10..11], "U"))),
-        "line 2 has 'U' in it, which is no letter of a receipt"
+        "line 2 contains 'U', which is not valid in a receipt"
     );
     let twice = format!(
         "{}\n{}",

@@ -235,12 +235,9 @@ mod tests {
     fn what_kk_cannot_install_is_not_chosen() {
         assert_eq!(
             manifest(|options| options.network = "kubeovn".into()).unwrap_err(),
-            "kk knows no network plugin \"kubeovn\""
+            "unknown network plugin \"kubeovn\""
         );
-        assert_eq!(
-            manifest(|options| options.registry = Some("zot".into())).unwrap_err(),
-            "kk knows no registry \"zot\""
-        );
+        assert_eq!(manifest(|options| options.registry = Some("zot".into())).unwrap_err(), "unknown registry \"zot\"");
         let harbor = manifest(|options| options.registry = Some("harbor".into())).unwrap();
         for part in ["harbor: {version: v2.15.2}", "docker-compose: ", "{type: docker, version: 26.1.4}"] {
             assert!(harbor.contains(part), "{harbor}");

@@ -71,7 +71,7 @@ fn what_a_removal_that_was_cut_off_has_left() {
         on(&mut facts, "worker").clearing = Some(Clearing::Cluster);
         check(&cluster, &facts, &needs()).into_iter().find(|finding| finding.check == "clearing")?.hint
     };
-    assert!(hint(false).is_some_and(|hint| hint.starts_with("Run `kk delete cluster` again to its end")));
+    assert!(hint(false).is_some_and(|hint| hint.starts_with("Run `kk delete cluster` again until it finishes")));
     assert!(hint(true).is_some_and(|hint| hint.contains("`kk delete node worker` clears only this host")));
 }
 
@@ -195,8 +195,8 @@ fn data_folders_are_nobody_elses() {
         on(facts, "store").data_folders = vec![folder("spec.registry.registryDataDir", "/mnt/registry", &["a b", "c"])];
     });
     insta::assert_snapshot!(told, @"
-    Error: master: spec.etcd.dataDir leads to /data/containerd/etcd, and spec.registry.containerdDataDir to /data/containerd [folders]
-    Error: worker: spec.registry.containerdDataDir leads to /usr/share: it belongs to the operating system [folders]
+    Error: master: spec.etcd.dataDir resolves to /data/containerd/etcd, and spec.registry.containerdDataDir to /data/containerd [folders]
+    Error: worker: spec.registry.containerdDataDir resolves to /usr/share: it belongs to the operating system [folders]
     Error: store: /mnt/registry contains files that are not kk's: a b, c [folders]
     ");
 }

@@ -20,7 +20,7 @@ fn machines() {
     Error: worker: SELinux is enforcing, now or after a reboot, and kk cannot label its files without restorecon [selinux]
     Error: worker: a worker needs 700 MiB of memory, and the host has 512 MiB [memory]
     Error: store: the host (Debian GNU/Linux 12 (bookworm)) does not run systemd, which starts all that kk installs [systemd]
-    Warning: master: a control plane should have 2 processors, and the host has 1 [cpus]
+    Warning: master: a control plane should have 2 CPUs, and the host has 1 [cpus]
     ");
 }
 
