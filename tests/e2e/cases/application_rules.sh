@@ -106,7 +106,7 @@ kk rules-save app deploy -a "$work/ledger-1.tar.gz" "${reach[@]}" --save-plan "$
 refused rules-unsigned 5 app deploy -a "$work/ledger-1.tar.gz" "${reach[@]}" --yes --plan "$plan"
 ssh-keygen -q -Y sign -n kk-plan -f "$keys/other" "$plan" 2>/dev/null
 refused rules-other-key 5 app deploy -a "$work/ledger-1.tar.gz" "${reach[@]}" --yes --plan "$plan"
-says "$work/log/rules-other-key.log" 'none of spec.approval.keys'
+says "$work/log/rules-other-key.log" 'not in spec.approval.keys'
 rm "$plan.sig"
 ssh-keygen -q -Y sign -n kk-plan -f "$keys/head" "$plan" 2>/dev/null
 refused rules-other-bundle 5 app deploy -a "$work/ledger-3.tar.gz" "${reach[@]}" --yes --plan "$plan"
