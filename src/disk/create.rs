@@ -91,7 +91,7 @@ pub fn resume(path: &Path, access: FileAccess) -> io::Result<File> {
             let file = open_own(path)?;
             let mode = file.metadata()?.permissions().mode() & 0o7777;
             if mode & !access.mode() != 0 {
-                // Best effort: it may have been made by an older kk, or are on a file system that keeps no modes.
+                // Best effort: it may have been made by an older kk, or be on a file system that keeps no modes.
                 let _ = file.set_permissions(Permissions::from_mode(mode & access.mode()));
             }
             Ok(file)

@@ -1,4 +1,4 @@
-//! Directories of hosts that `kk` fills and empties: none may be somebody else's, or are in another one.
+//! Directories of hosts that `kk` fills and empties: none may belong to other software, or be inside another one.
 
 use super::Problems;
 use crate::cluster::ClusterSpec;
