@@ -25,13 +25,8 @@ state=$KK_LAB/$lab_name
 cluster_file=$state/cluster.yaml
 site=$state/.kk/quickstart
 kubeconfig=$site/kubeconfig
-# Read by the cases.
-# shellcheck disable=SC2034
-control_planes=(node1 node2 node3)
-# shellcheck disable=SC2034
-nodes=(node1 node2 node3 node4)
-# shellcheck disable=SC2034
-hosts=("${nodes[@]}" node5)
+all_hosts() { control_planes=(node1 node2 node3) nodes=(node1 node2 node3 node4) hosts=(node1 node2 node3 node4 node5); }
+all_hosts
 mkdir -p "$work/log"
 
 # What the running case reports to tests/e2e/run.

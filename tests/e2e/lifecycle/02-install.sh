@@ -15,6 +15,8 @@ no_way_out() {
 }
 
 # Packets for outside are seen only where hosts have a way to send them.
+# Not the hosts of whatever lab was there before.
+all_hosts
 KK_LAB_GATEWAY=1 fresh_lab
 hosts_that_stand
 printf '  monitoring: {enabled: true}\n' >>"$cluster_file"
