@@ -567,6 +567,7 @@ messages:
   "the volume {shown} is a block device": 卷 {shown} 是块设备
   "the volume {shown} is not bound": 卷 {shown} 尚未绑定
   "{} of {workload} is a directory of the host": "{workload} 的 {} 是主机上的目录"
+  "not deleted within {} s: {}": "{} 秒内没有删除完成：{}"
   "not ready within {} s: {}": "{} 秒内没有就绪：{}"
   "these have not stopped within {} s, and may still write": 以下对象没有在 {} 秒内结束，可能仍在写入
   "{} of {} has not answered within {} s": "{1} 的 {0} 在 {2} 秒内没有响应"

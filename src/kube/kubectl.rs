@@ -1,5 +1,6 @@
 //! kubectl in one namespace, with errors that tell a refusal from a missing answer.
 
+use std::collections::BTreeMap;
 use std::io::{self, Write};
 use std::sync::Arc;
 use std::time::Duration;
@@ -19,6 +20,8 @@ use crate::printable;
 const CALL: Duration = Duration::from_secs(360);
 /// How long a change waits for an API server that has disappeared.
 const PATIENCE: Duration = Duration::from_secs(90);
+/// How long pods may take to end, and other objects to be deleted.
+pub(super) const SHUTDOWN: Duration = Duration::from_secs(300);
 /// The largest output of kubectl that is read.
 const LARGEST: usize = 64 << 20;
 
@@ -172,6 +175,48 @@ impl Kubectl {
         self.call(&[&["delete", "--ignore-not-found", "--wait=false"], arguments].concat()).await.map(drop)
     }
 
+    /// Deletes objects, given as `kind/name`, and waits until they are gone.
+    ///
+    /// A controller may create an object of the same name at once. Before 1.36, `kubectl delete` can then wait for the new one, so
+    /// this compares UIDs itself.
+    pub(super) async fn delete_and_wait(&self, objects: &[String], limit: Duration) -> Result<(), Failure> {
+        let objects: Vec<&str> = objects.iter().map(String::as_str).collect();
+        let mut left = self.names_by_uid(&objects).await?;
+        if left.is_empty() {
+            return Ok(());
+        }
+        self.delete(&objects).await?;
+        let mut deadline = Deadline::after(limit);
+        loop {
+            let present = match self.names_by_uid(&objects).await {
+                // An account that deletes its own namespace loses its roles with it.
+                Err(failure) if is_status(&failure, "Forbidden") => return Ok(()),
+                present => present?,
+            };
+            left.retain(|uid, _| present.contains_key(uid));
+            if left.is_empty() {
+                return Ok(());
+            }
+            if !deadline.wait().await {
+                let names = left.into_values().collect::<Vec<_>>().join(", ");
+                return Err(Failure::new(format!("not deleted within {} s: {names}", limit.as_secs())));
+            }
+        }
+    }
+
+    async fn names_by_uid(&self, objects: &[&str]) -> Result<BTreeMap<String, String>, Failure> {
+        if objects.is_empty() {
+            return Ok(BTreeMap::new());
+        }
+        let columns = "--output=custom-columns=UID:.metadata.uid,KIND:.kind,NAME:.metadata.name";
+        let table = self.call(&[&["get", "--ignore-not-found", "--no-headers", columns], objects].concat()).await?;
+        let row = |line: &str| match line.split_whitespace().collect::<Vec<_>>()[..] {
+            [uid, kind, name] => Ok((uid.to_owned(), printable::value(&format!("{}/{name}", kind.to_lowercase())))),
+            _ => Err(Failure::unknown(format!("kubectl get {} printed invalid output", objects.join(" ")))),
+        };
+        table.lines().map(row).collect()
+    }
+
     /// For the failure of a command that cannot say why it failed: it is certain if the API server answers now.
     pub(super) async fn confirm(&self, failure: Failure) -> Failure {
         let certain = failure.certain && self.call(&["get", "--raw", "/version"]).await.is_ok();
@@ -202,5 +247,40 @@ impl Deadline {
         sleep(self.pause).await;
         self.pause = (self.pause + Duration::from_millis(100)).min(Duration::from_secs(3));
         true
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::os::unix::fs::PermissionsExt;
+
+    use super::*;
+    use crate::host::local::LocalShell;
+
+    /// Deletes a claim whose UID is `old`. Afterwards, the claim of that name has the UID `then`.
+    async fn delete_claim(then: &str) -> Result<(), Failure> {
+        let directory = tempfile::tempdir().unwrap();
+        let (path, program) = (directory.path().to_str().unwrap(), directory.path().join("kubectl"));
+        let script = format!(
+            "#!/bin/sh\ncase \"$*\" in *' delete '*--wait=false*) echo {then} >{path}/uid ;;\n\
+             *) echo \"$(cat {path}/uid)   PersistentVolumeClaim   data-db-0\" ;; esac\n"
+        );
+        std::fs::write(directory.path().join("uid"), "old").unwrap();
+        std::fs::write(&program, script).unwrap();
+        std::fs::set_permissions(&program, PermissionsExt::from_mode(0o700)).unwrap();
+        let tools = Tools::with_kubeconfig("config", program.to_str().unwrap(), "helm", path, 0);
+        let kubectl = Kubectl::new(Arc::new(LocalShell::new("node1")), tools, "notes");
+        kubectl.delete_and_wait(&["pvc/data-db-0".to_owned()], Duration::ZERO).await
+    }
+
+    #[tokio::test]
+    async fn deletion_does_not_wait_for_a_successor_of_the_same_name() {
+        delete_claim("new").await.unwrap();
+    }
+
+    #[tokio::test]
+    async fn an_object_that_stays_is_named() {
+        let failure = delete_claim("old").await.unwrap_err();
+        assert_eq!(failure.message, "not deleted within 0 s: persistentvolumeclaim/data-db-0");
     }
 }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
+use super::kubectl::SHUTDOWN;
 use super::objects::{Object, RELEASE, items};
 use super::{Kubectl, Snapshot, storage};
 use crate::application::VersionRecord;
@@ -208,10 +209,7 @@ pub(super) async fn replace(kubectl: &Kubectl, ledger: &Ledger, claims: &[String
         }
         objects.insert(0, claim.reference());
     }
-    let arguments = ["delete", "--ignore-not-found", "--request-timeout=0", "--timeout=300s"];
-    if !objects.is_empty() {
-        kubectl.run(&kubectl.command(arguments.into_iter().chain(objects.iter().map(String::as_str)))).await?;
-    }
+    kubectl.delete_and_wait(&objects, SHUTDOWN).await?;
     for (name, volume) in ledger.volumes.iter().filter(|(name, _)| claims.contains(name)) {
         kubectl.create(&claim_object(&kubectl.namespace, name, volume)).await?;
     }
@@ -290,11 +288,10 @@ pub(super) async fn fit(
 
 /// Deletes the namespace. An account that may not do that deletes what the application has in it, the ledger last.
 pub(super) async fn delete_all(kubectl: &Kubectl, ledger: &Ledger) -> Result<(), Failure> {
-    let (name, wait) =
-        (kubectl.namespace.as_str(), ["delete", "--ignore-not-found", "--request-timeout=0", "--timeout=300s"]);
-    match kubectl.call(&[&wait[..], &["namespace", name]].concat()).await {
+    let name = kubectl.namespace.as_str();
+    match kubectl.delete_and_wait(&[format!("namespace/{name}")], SHUTDOWN).await {
         Err(failure) if super::kubectl::is_status(&failure, "Forbidden") => {}
-        deleted => return deleted.map(drop),
+        deleted => return deleted,
     }
     let mut objects: Vec<String> =
         owned(name, &Snapshot::take(kubectl).await?, ledger).keys().map(|claim| format!("pvc/{claim}")).collect();
@@ -306,7 +303,7 @@ pub(super) async fn delete_all(kubectl: &Kubectl, ledger: &Ledger) -> Result<(),
     }
     objects.extend([format!("configmap/{name}-change"), format!("secret/{}", storage::SECRET)]);
     kubectl.delete(&["pods", "--selector", super::data::HELPER]).await?;
-    kubectl.run(&kubectl.command(wait.into_iter().chain(objects.iter().map(String::as_str)))).await.map(drop)
+    kubectl.delete_and_wait(&objects, SHUTDOWN).await
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use std::time::Duration;
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use super::kubectl::Deadline;
+use super::kubectl::{Deadline, SHUTDOWN};
 use super::objects::Object;
 use super::{Application, Snapshot, helm, jobs, start_limit, volumes};
 use crate::application::{VersionRecord, duration};
@@ -22,8 +22,6 @@ const REPLICAS: &str = "kk.dev/replicas";
 const SUSPENDED: &str = "kk.dev/suspended";
 /// A node selector that no node matches stops a DaemonSet.
 const STOPPED: &str = "kk.dev/stopped";
-/// How long pods may take to end.
-const SHUTDOWN: Duration = Duration::from_secs(300);
 
 /// A workload, and how many of its pods are ready.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -250,8 +248,7 @@ impl Application {
         if names.is_empty() {
             return Ok(());
         }
-        let arguments = ["delete", "--ignore-not-found", "--request-timeout=0", "--timeout=300s"];
-        self.kubectl.run(&self.kubectl.command(arguments.into_iter().chain(names.iter().map(String::as_str)))).await?;
+        self.kubectl.delete_and_wait(&names, SHUTDOWN).await?;
         // The status of a workload follows its pods a moment later.
         tokio::time::sleep(Duration::from_secs(1)).await;
         Ok(())
