@@ -8,7 +8,7 @@
 //! | 4 | [`jobs`]: what a command does, under the same words, and what commands share; [`ui`]: the only place that prints |
 //! | 3 | [`plan`]: cluster + inventory + facts → Plan (pure); [`run`]: executes a Plan; [`kube`]: acts on an application |
 //! | 2 | [`install`]: what each part of a cluster needs on a host; builds steps, runs nothing |
-//! | 1 | [`host`], [`bundle`], [`image`], [`fetch`], [`apiserver`], [`peer`], [`backup`]: one kind of effect each; [`chart`], [`sbom`]: what is inside what is carried; [`sites`]: who has which release |
+//! | 1 | [`host`], [`bundle`], [`image`], [`fetch`], [`apiserver`], [`peer`], [`backup`]: one kind of effect each; [`chart`], [`sbom`]: what is inside what is carried; [`fleet`]: who has which release |
 //! | 0 | [`manifest`], [`application`], [`cluster`], [`catalog`]: the files users write, and data; [`ledger`]: the state machine of applications; [`probe`]: the proof of a cluster; [`oci`]: names of images; [`manual`]: the pages of `kk docs`; [`version`]: versions of programs; [`trust`]: keys, signatures, receipts; [`yaml`], [`digest`], [`event`], [`debug_log`], [`language`], [`quantity`], [`printable`], [`redact`], [`handshake`], [`pace`], [`http_server`]; [`disk`]: the files on this machine |
 //!
 //! Three rules hold everywhere: the bundle is the contract (inside the gap nothing else names a version); plan,
@@ -25,8 +25,11 @@ pub mod cluster;
 pub mod debug_log;
 pub mod digest;
 pub mod disk;
+pub mod error;
 pub mod event;
 pub mod fetch;
+pub mod files;
+pub mod fleet;
 pub mod handshake;
 pub mod host;
 pub mod http_server;
@@ -51,7 +54,7 @@ pub mod redact;
 pub mod relay;
 pub mod run;
 pub mod sbom;
-pub mod sites;
+pub mod site;
 pub mod trust;
 pub mod ui;
 pub mod version;

@@ -382,7 +382,7 @@ fn every_default_of_the_annotated_cluster_file_can_be_put_into_force() {
 }
 
 /// The text of a manifest for one version and architecture, with a registry.
-fn made_manifest(version: &str, arch: &str) -> Result<String, kk::jobs::JobError> {
+fn made_manifest(version: &str, arch: &str) -> Result<String, kk::error::JobError> {
     let options = create::manifest::CreateManifestOptions {
         name: "quickstart".into(),
         kubernetes: vec![version.into()],
@@ -422,7 +422,7 @@ fn a_made_manifest_loads_and_is_that_of_the_samples() {
 
 #[test]
 fn what_cannot_be_made_says_why() {
-    let error = |result: Result<String, kk::jobs::JobError>| {
+    let error = |result: Result<String, kk::error::JobError>| {
         let error = result.expect_err("is refused");
         format!("{error}; {}", error.hints.join("; "))
     };

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use kk::bundle::Bundle;
-use kk::jobs::site::Site;
+use kk::site::Site;
 use kk::trust::receipt::DeliveryState;
 use tempfile::TempDir;
 

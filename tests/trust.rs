@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
 use kk::bundle::Bundle;
-use kk::jobs::site::Site;
+use kk::site::Site;
 use kk::trust::receipt::DeliveryState;
 
 /// A directory in which commands are run.

@@ -1,10 +1,10 @@
 //! An advisory, an SBOM of another tool, or a question. The input is used as each of them, and searched with.
 
 use kk::bundle::Inventory;
-use kk::sites::ReleaseNote;
-use kk::sites::advisory::{self, Advisory};
-use kk::sites::claim::Claim;
-use kk::sites::search::Search;
+use kk::fleet::ReleaseNote;
+use kk::fleet::advisory::{self, Advisory};
+use kk::fleet::claim::Claim;
+use kk::fleet::search::Search;
 
 const SBOM: &[u8] = br#"{"bomFormat": "CycloneDX", "components": [
     {"name": "a", "purl": "pkg:golang/example.com/a@v1.2.3"}, {"name": "a", "purl": "pkg:maven/org.example/a@1.2"},

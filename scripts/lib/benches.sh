@@ -303,7 +303,7 @@ bench_sites() {
     local records run
     has sites --sites || return 0
     records=$(work_dir)/records
-    KK_BENCH_RECORDS=$records measuring_test jobs::sites::tests::scale::records_of_a_thousand_sites
+    KK_BENCH_RECORDS=$records measuring_test jobs::fleet::tests::scale::records_of_a_thousand_sites
     for ((run = 0; run < runs; run++)); do
         settle
         timed kk-sites "$kk" sites --sites "$records"

@@ -4,7 +4,7 @@ use clap::Subcommand;
 
 use super::create::cluster::{InstallFlags, install};
 use super::hosts::{ChangeFlags, PeersFlag};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::create::cluster::InstallVerb;
 
 /// Add hosts to a cluster

@@ -5,7 +5,7 @@ use clap::Subcommand;
 use super::create::cluster::{InstallFlags, tell};
 use super::hosts::{ChangeFlags, ClusterChangeFlags, LookFlags};
 use super::{Context, OutputFlag};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::addon::remove_rollback::{self, AddonOptions, AddonOutcome};
 use crate::jobs::addon::{apply, list};
 use crate::preset;

@@ -3,7 +3,8 @@
 use crate::cli::Context;
 use crate::cli::create::cluster::{InstallFlags, tell};
 use crate::cli::hosts::{ChangeFlags, PeersFlag};
-use crate::jobs::{JobError, adopt};
+use crate::error::JobError;
+use crate::jobs::adopt;
 use crate::run::Command;
 
 /// Adopt a cluster that kubeadm or KubeKey made

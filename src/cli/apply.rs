@@ -2,7 +2,7 @@
 
 use crate::cli::create::cluster::{InstallFlags, install};
 use crate::cli::hosts::{ChangeFlags, PeersFlag};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::create::cluster::InstallVerb;
 
 /// Apply the cluster file to a running cluster

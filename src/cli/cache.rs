@@ -5,8 +5,9 @@ use std::time::Duration;
 use clap::Subcommand;
 
 use super::{Context, OutputFlag, OutputFormat};
+use crate::error::JobError;
 use crate::fetch::CacheLimits;
-use crate::jobs::{JobError, cache};
+use crate::jobs::cache;
 use crate::{quantity, say, ui};
 
 /// Show and prune the cache of downloads

@@ -7,9 +7,9 @@ use clap::Subcommand;
 
 use super::hosts::{ChangeFlags, LookFlags};
 use super::{Context, OutputFormat};
+use crate::error::JobError;
 use crate::event;
 use crate::install::certs::{Authority, CertificateName};
-use crate::jobs::JobError;
 use crate::jobs::certs::{check, renew, rotate};
 use crate::quantity;
 use crate::run::Command;

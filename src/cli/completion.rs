@@ -4,7 +4,7 @@ use clap::{CommandFactory, ValueEnum};
 use clap_complete::{Generator, Shell, generate};
 
 use super::Cli;
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::ui;
 
 /// Print the script that completes commands and flags in a shell

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::{Subcommand, ValueEnum};
 
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::config::{template, view};
 use crate::ui;
 

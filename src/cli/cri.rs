@@ -7,7 +7,8 @@ use clap::{Subcommand, ValueEnum};
 use super::Context;
 use super::create::cluster::{InstallFlags, tell};
 use super::hosts::{ChangeFlags, PeersFlag};
-use crate::jobs::{JobError, cri};
+use crate::error::JobError;
+use crate::jobs::cri;
 use crate::plan::migrate::NodesToMigrate;
 use crate::run::Command;
 

@@ -7,7 +7,7 @@ use clap::Subcommand;
 
 use super::Context;
 use super::hosts::ChangeFlags;
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::delete::{cluster, node, registry};
 use crate::run::Command;
 use crate::ui;

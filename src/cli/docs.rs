@@ -1,6 +1,6 @@
 //! `kk docs`
 
-use crate::jobs::{JobError, Kind};
+use crate::error::{JobError, Kind};
 use crate::language::Language;
 use crate::{manual, printable, ui};
 

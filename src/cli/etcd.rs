@@ -6,7 +6,7 @@ use clap::Subcommand;
 
 use super::Context;
 use super::hosts::{ChangeFlags, LookFlags};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::etcd::{backup, restore, status};
 use crate::run::Command;
 use crate::ui;

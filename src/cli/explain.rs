@@ -1,7 +1,7 @@
 //! `kk explain`
 
 use super::{OutputFlag, OutputFormat};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::config::explain;
 use crate::ui;
 

@@ -5,8 +5,9 @@ use std::path::PathBuf;
 use clap::Subcommand;
 
 use super::{OutputFlag, OutputFormat};
+use crate::error::JobError;
+use crate::jobs::history;
 use crate::jobs::other_cluster::WhichCluster;
-use crate::jobs::{JobError, history};
 use crate::quantity::machine_zone;
 use crate::ui;
 

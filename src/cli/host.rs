@@ -6,7 +6,8 @@ use std::path::PathBuf;
 use clap::Subcommand;
 
 use super::{Context, OutputFormat};
-use crate::jobs::{JobError, host, registry_proxy};
+use crate::error::JobError;
+use crate::jobs::{host, registry_proxy};
 use crate::ui;
 
 /// What kk runs on hosts itself: copies of files between them, and the proxy for Docker

@@ -3,8 +3,8 @@
 use std::path::PathBuf;
 
 use crate::cli::{OutputFlag, OutputFormat};
-use crate::jobs::site::{ChangeOptions, ConfigFile, ConnectOptions, Intent, PlanFile};
 use crate::run::StopSignal;
+use crate::site::{ChangeOptions, ConfigFile, ConnectOptions, Intent, PlanFile};
 use crate::ui;
 
 /// How hosts are reached.

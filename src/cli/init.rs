@@ -7,10 +7,10 @@ use clap::Subcommand;
 use super::create::cluster::tell;
 use super::hosts::{ChangeFlags, PeersFlag, SkipFlag};
 use super::{Context, SiteArtifactFlag};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::init::{self, InstallationOptions};
-use crate::jobs::site::ChangeOptions;
 use crate::run::Command;
+use crate::site::ChangeOptions;
 
 /// Run only a first stage of create cluster: operating systems, or the registry
 #[derive(Subcommand, Debug)]

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use clap::Subcommand;
 
 use super::{OutputFlag, OutputFormat, PassphraseFlag};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::key;
 use crate::{say, ui};
 

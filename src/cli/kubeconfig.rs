@@ -4,7 +4,8 @@ use std::path::PathBuf;
 
 use secrecy::ExposeSecret;
 
-use crate::jobs::{JobError, kubeconfig};
+use crate::error::JobError;
+use crate::jobs::kubeconfig;
 use crate::ui;
 
 /// Print the operator's kubeconfig, or write it to a file

@@ -4,7 +4,8 @@ use clap::Subcommand;
 
 use super::Context;
 use super::hosts::LookFlags;
-use crate::jobs::{JobError, lease};
+use crate::error::JobError;
+use crate::jobs::lease;
 use crate::{say, ui};
 
 /// Manage the leases that runs hold on hosts

@@ -6,7 +6,7 @@ use clap::{Command, CommandFactory};
 
 use super::Cli;
 use crate::disk::{self, FileAccess};
-use crate::jobs::{JobError, Kind};
+use crate::error::{JobError, Kind};
 use crate::{say, ui};
 
 /// Write the manual pages of all commands into a directory

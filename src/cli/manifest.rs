@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use clap::Subcommand;
 
 use super::{Context, ExecutablesFlag, OutputFlag};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::artifact::export::{ExportInputs, find_images, lock};
 use crate::{say, ui};
 

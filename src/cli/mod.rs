@@ -38,12 +38,12 @@ mod receipt;
 mod registry;
 mod relay;
 mod report;
-mod site_page;
 mod sites;
 mod status;
 mod support_bundle;
 mod upgrade;
 mod version;
+mod web_ui;
 
 use std::path::Path;
 use std::process::ExitCode;
@@ -55,8 +55,8 @@ pub use flags::{ArtifactFlag, ExecutablesFlag, OutputFlag, OutputFormat, Passphr
 
 use crate::debug_log;
 use crate::disk;
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
-use crate::jobs::{JobError, Kind};
 use crate::language::Language;
 use crate::run::RunSummary;
 use crate::ui;
@@ -152,7 +152,7 @@ enum Command {
     Sites(sites::Args),
     Status(status::Args),
     SupportBundle(support_bundle::Args),
-    Ui(site_page::Args),
+    Ui(web_ui::Args),
     Upgrade(Box<upgrade::Args>),
     Version(version::Args),
 }
@@ -194,7 +194,7 @@ impl Command {
             Self::Sites(args) => sites::run(args),
             Self::Status(args) => status::run(args),
             Self::SupportBundle(args) => support_bundle::run(args),
-            Self::Ui(args) => site_page::run(args),
+            Self::Ui(args) => web_ui::run(args),
             Self::Manifest(command) => manifest::run(command),
             Self::Move(args) => move_cluster::run(args),
             Self::Upgrade(args) => upgrade::run(*args),

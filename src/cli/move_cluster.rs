@@ -2,7 +2,8 @@
 
 use crate::cli::Context;
 use crate::cli::hosts::ClusterChangeFlags;
-use crate::jobs::{JobError, move_cluster};
+use crate::error::JobError;
+use crate::jobs::move_cluster;
 use crate::run::Command;
 use crate::ui;
 

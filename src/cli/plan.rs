@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use crate::cli::OutputFlag;
 use crate::cli::create::cluster::{InstallFlags, install};
 use crate::cli::hosts::{ChangeFlags, HostFlags, PeersFlag};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::create::cluster::InstallVerb;
 
 /// Show what kk create cluster would change on each host, and change nothing

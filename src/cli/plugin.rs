@@ -8,7 +8,8 @@ use std::process::Command;
 use clap::{CommandFactory, Subcommand};
 
 use super::{Cli, OutputFlag, OutputFormat};
-use crate::jobs::{JobError, Kind, plugin};
+use crate::error::{JobError, Kind};
+use crate::jobs::plugin;
 use crate::ui;
 
 /// Show the commands added by executables named kk-*

@@ -2,8 +2,9 @@
 
 use crate::cli::hosts::LookFlags;
 use crate::cli::{Context, OutputFormat};
+use crate::error::JobError;
 use crate::event;
-use crate::jobs::{JobError, precheck};
+use crate::jobs::precheck;
 use crate::ui;
 
 /// Check whether the hosts of a cluster file meet the requirements, without a bundle

@@ -5,9 +5,9 @@ use std::path::PathBuf;
 use clap::Subcommand;
 
 use super::{Context, OutputFlag, OutputFormat, PassphraseFlag};
+use crate::error::{JobError, Kind};
 use crate::jobs::other_cluster::WhichCluster;
 use crate::jobs::receipt::{self, check};
-use crate::jobs::{JobError, Kind};
 use crate::{quantity, say, ui};
 
 /// Print a signed receipt: which bundle a site has

@@ -6,8 +6,8 @@ use clap::Subcommand;
 
 use super::hosts::{ChangeFlags, ClusterChangeFlags, LookFlags};
 use super::{ArtifactFlag, Context};
+use crate::error::JobError;
 use crate::event::Event;
-use crate::jobs::JobError;
 use crate::jobs::registry::backup::{self, CopyDirection, RegistryBackupOptions};
 use crate::jobs::registry::{check, gc, list, repair, status};
 use crate::run::Command;

@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 use std::path::PathBuf;
 
 use crate::cli::{Context, OutputFlag};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::relay;
 
 /// Forward alerts to webhooks of DingTalk, WeCom and Feishu groups

@@ -6,10 +6,10 @@ use clap::ValueEnum;
 
 use crate::cli::hosts::LookFlags;
 use crate::cli::{Context, PassphraseFlag};
+use crate::error::{JobError, Kind};
 use crate::event;
 use crate::jobs::artifact::sign::Signing;
 use crate::jobs::report::{self, ReportOutput};
-use crate::jobs::{JobError, Kind};
 use crate::language::Language;
 use crate::ui;
 

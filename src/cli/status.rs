@@ -2,8 +2,9 @@
 
 use crate::cli::hosts::LookFlags;
 use crate::cli::{Context, OutputFormat};
+use crate::error::JobError;
 use crate::event;
-use crate::jobs::{JobError, status};
+use crate::jobs::status;
 use crate::ui;
 
 /// Show the state of a cluster: hosts, nodes, etcd, registry, certificates, disks, drift

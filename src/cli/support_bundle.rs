@@ -4,7 +4,8 @@ use std::path::PathBuf;
 
 use crate::cli::Context;
 use crate::cli::hosts::LookFlags;
-use crate::jobs::{JobError, support_bundle};
+use crate::error::JobError;
+use crate::jobs::support_bundle;
 use crate::language::message;
 use crate::quantity::bytes;
 use crate::{say, ui};

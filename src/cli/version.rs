@@ -4,7 +4,7 @@ use clap::ValueEnum;
 use serde::Serialize;
 
 use crate::catalog::Catalog;
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::{bundle, ui, yaml};
 
 /// Show the version of kk

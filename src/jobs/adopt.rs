@@ -7,8 +7,8 @@ use futures::future::join_all;
 
 pub use super::installation::InstallationOptions;
 use super::installation::{Installation, InstallationOutcome, no_plan};
-use super::{JobError, Kind};
 use crate::cluster::{Cluster, EtcdKind, Host, Role};
+use crate::error::{JobError, Kind};
 use crate::event::Events;
 use crate::host::Script;
 use crate::install::adopt::{self, AdoptedNode, Obstacle};

@@ -8,9 +8,9 @@ use serde::Serialize;
 use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
 
-use super::{JobError, Kind};
 use crate::bundle::Inventory;
 use crate::digest::Digest;
+use crate::error::{JobError, Kind};
 use crate::event::Events;
 use crate::fetch::{Cache, CacheLimits, CacheListing, FetchError, exports};
 use crate::quantity::bytes;

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use super::installation::{Installation, InstallationOptions, InstallationOutcome};
-use super::{JobError, Kind};
 use crate::cluster::{Cluster, ContainerManager};
+use crate::error::{JobError, Kind};
 use crate::event::Events;
 use crate::language::Language;
 use crate::plan::InstallExtent;

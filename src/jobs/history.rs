@@ -5,11 +5,12 @@ use std::path::{Path, PathBuf};
 use serde::Serialize;
 
 use super::other_cluster::WhichCluster;
-use super::site::Site;
-use super::{JobError, Kind, receipt};
+use super::receipt;
+use crate::error::{JobError, Kind};
 use crate::run::chain::{self, VerifiedJournals};
 use crate::run::history::{self, PastRun};
 use crate::run::timeline::Timeline;
+use crate::site::Site;
 
 /// All runs, the first one first.
 pub fn list(cluster: &WhichCluster) -> Result<Vec<PastRun>, JobError> {

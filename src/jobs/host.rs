@@ -5,9 +5,9 @@ use std::net::{IpAddr, SocketAddr};
 use std::path::PathBuf;
 use std::time::Duration;
 
-use super::{JobError, Kind};
 use crate::digest::Digest;
 use crate::disk::{self, FileAccess};
+use crate::error::{JobError, Kind};
 use crate::peer::{self, Fetch, PeerToken, Serve};
 use crate::probe;
 

@@ -3,7 +3,7 @@
 use super::installation::Installation;
 pub use super::installation::{InstallationOptions, InstallationOutcome};
 use super::registry::reach::open_tunnel;
-use super::{JobError, Kind};
+use crate::error::{JobError, Kind};
 use crate::event::Events;
 use crate::image::RegistryClient;
 use crate::install::registry::{self, Instance};

@@ -18,13 +18,12 @@ use super::bundle::acceptance::{AcceptedBundle, Demand};
 use super::bundle::supplies::{BundleStore, supplies};
 use super::bundle::{default_bundle, delta_content, missing_content, open_bundle, packages, scripts};
 use super::registry::{push, reach};
-use super::site::hosts_claim::this_machine;
-use super::site::{AllowedHosts, ChangeOptions, Claim, Connected, FailedHosts, Site, facts, supplied_certificates};
-use super::{JobError, Kind, files};
 use crate::bundle::{Bundle, ExpectedContent, Inventory, Verified};
 use crate::cluster::{Cluster, Host};
 use crate::digest::Digest;
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
+use crate::files;
 use crate::install::concern::ConcernHosts;
 use crate::install::concerns::services;
 use crate::install::kubernetes::running_settings::LiveCluster;
@@ -33,6 +32,8 @@ use crate::install::release::Release;
 use crate::install::{HostFindings, Inputs, InstallError, NodeState, concerns};
 use crate::plan::{InstallExtent, OperatorWork, Plan, Preview, Scripts, Task};
 use crate::run::{Command, ContentSource, RunSummary, SiteLock};
+use crate::site::hosts_claim::this_machine;
+use crate::site::{AllowedHosts, ChangeOptions, Claim, Connected, FailedHosts, Site, facts, supplied_certificates};
 use crate::trust::receipt::DeliveryState;
 
 /// What the command was asked to do.

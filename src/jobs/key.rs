@@ -9,9 +9,10 @@ use secrecy::{ExposeSecret, SecretString};
 use serde::Serialize;
 
 use super::password::Passphrase;
-use super::site::TrustRecord;
-use super::{JobError, Kind, files};
 use crate::disk::{self, DocumentKind, FileAccess};
+use crate::error::{JobError, Kind};
+use crate::files;
+use crate::site::TrustRecord;
 use crate::trust::{
     self, Endorsement, LONGEST_CHAIN, Namespace, PublicKey, SignatureFile, SigningKey, SigningKeyError,
 };

@@ -4,10 +4,11 @@ use std::path::Path;
 
 use secrecy::{ExposeSecret, SecretString};
 
-use super::site::Site;
-use super::{JobError, Kind, files};
 use crate::disk::FileAccess;
+use crate::error::{JobError, Kind};
+use crate::files;
 use crate::install::kubernetes;
+use crate::site::Site;
 
 /// The kubeconfig, with a new certificate where the old one is in its last week. The site's own copy is kept as new.
 pub fn run(cluster_file: &Path) -> Result<SecretString, JobError> {

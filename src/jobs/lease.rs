@@ -5,12 +5,13 @@ use std::path::PathBuf;
 
 use serde::Serialize;
 
-use super::site::{ConnectOptions, Hosts, Site, leases};
-use super::{JobError, Kind, files};
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
+use crate::files;
 use crate::host::lease::{HeldLease, Lease, LeaseAction, LeaseHolder};
 use crate::host::part::script::RecordPaths;
 use crate::run::{Command, lease};
+use crate::site::{ConnectOptions, Hosts, Site, leases};
 
 /// What the command was asked to do.
 pub struct LeaseOptions {

@@ -7,8 +7,8 @@ use std::sync::Arc;
 
 use secrecy::{ExposeSecret, SecretString};
 
-use super::{JobError, Kind};
 use crate::disk::{self, DocumentKind};
+use crate::error::{JobError, Kind};
 
 /// The password of an account that a file has alone.
 pub fn of_account(file: &Path) -> Result<SecretString, JobError> {

@@ -6,15 +6,16 @@ use std::time::Duration;
 
 use serde::Serialize;
 
-use super::site::{ConnectOptions, Hosts, Site, facts, leases, reason, supplied_certificates};
-use super::{JobError, Kind, files};
 use crate::cluster::{Cluster, Role};
+use crate::error::{JobError, Kind};
 use crate::event::Events;
+use crate::files;
 use crate::host::facts::Facts;
 use crate::host::{Script, quote};
 use crate::install::etcd::DATA;
 use crate::plan::InstallExtent;
 use crate::plan::preflight::{self, Finding, PreflightNeeds, Severity};
+use crate::site::{ConnectOptions, Hosts, Site, facts, leases, reason, supplied_certificates};
 
 /// What the command was asked to do.
 pub struct PrecheckOptions {

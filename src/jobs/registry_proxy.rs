@@ -10,8 +10,8 @@ use rustls::ServerConfig;
 use secrecy::{ExposeSecret, SecretString};
 use tokio::net::TcpListener;
 
-use super::{JobError, Kind};
 use crate::disk::{self, DocumentKind, FileAccess};
+use crate::error::{JobError, Kind};
 use crate::event::Events;
 use crate::image::AllowedHost;
 use crate::image::docker::{Certify, Forwarder, Proxy, serve};

@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use tokio::net::TcpListener;
 
-use super::{JobError, Kind};
 use crate::disk::{self, DocumentKind};
+use crate::error::{JobError, Kind};
 use crate::event::Events;
 use crate::image::tls::{ServerTrust, client_config};
 use crate::relay::{self, RelayConfig};

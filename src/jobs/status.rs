@@ -10,10 +10,10 @@ use time::OffsetDateTime;
 use super::app::list;
 use super::app::reached::Api;
 use super::certs::site_certificates;
-use super::site::{ConnectOptions, Hosts, Site, drift, reason};
-use super::{JobError, Kind, files};
 use crate::cluster::{Cluster, Host};
+use crate::error::{JobError, Kind};
 use crate::event::{Events, phase};
+use crate::files;
 use crate::host::{MachineError, Script, shown};
 use crate::install::release::{HelmHome, Tools};
 use crate::install::status::{Symptom, parse, script};
@@ -22,6 +22,7 @@ use crate::kube;
 use crate::plan::expiry::{self, Expiry};
 use crate::plan::status::{self, ClusterStatus, ConcernStatus, StatusLine};
 use crate::probe::Outcomes;
+use crate::site::{ConnectOptions, Hosts, Site, drift, reason};
 
 /// What the command was asked to do.
 pub struct StatusOptions {

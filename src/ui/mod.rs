@@ -58,8 +58,8 @@ pub use terminal::close;
 pub use timeline::timeline;
 pub use vulnerabilities::{audit_of_bundles, audit_of_sites, found_at_sites, notices};
 
+use crate::error::{JobError, Kind};
 use crate::event::Events;
-use crate::jobs::{JobError, Kind};
 use crate::language::message;
 use crate::run::Command;
 use crate::{printable, say};

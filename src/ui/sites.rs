@@ -1,12 +1,12 @@
 //! A vendor's records of sites, as tables.
 
 use super::table;
-use crate::jobs::sites::export::SiteGroup;
-use crate::jobs::sites::list::Row;
-use crate::jobs::sites::take::{Kept, TakenFile};
+use crate::fleet::release::day;
+use crate::jobs::fleet::export::SiteGroup;
+use crate::jobs::fleet::list::Row;
+use crate::jobs::fleet::take::{Kept, TakenFile};
 use crate::language::word;
 use crate::quantity::bytes;
-use crate::sites::release::day;
 use crate::trust::receipt::DeliveryState;
 use crate::{printable, say};
 

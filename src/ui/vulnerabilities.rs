@@ -3,15 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::table;
-use crate::jobs::sites::audit::{Audit, Finding};
-use crate::jobs::sites::find::{Found, Hit};
-use crate::jobs::sites::notice::Notice;
-use crate::jobs::sites::reason;
-use crate::jobs::sites::survey::Unclear;
+use crate::fleet::release::day;
+use crate::fleet::search::Match;
+use crate::fleet::verdict::{Reason, Tally, Verdict};
+use crate::jobs::fleet::audit::{Audit, Finding};
+use crate::jobs::fleet::find::{Found, Hit};
+use crate::jobs::fleet::notice::Notice;
+use crate::jobs::fleet::reason;
+use crate::jobs::fleet::survey::Unclear;
 use crate::language::{Language, word};
-use crate::sites::release::day;
-use crate::sites::search::Match;
-use crate::sites::verdict::{Reason, Tally, Verdict};
 use crate::trust::receipt::DeliveryState;
 use crate::{printable, say};
 

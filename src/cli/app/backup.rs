@@ -7,8 +7,9 @@ use super::registry::RegistryFlags;
 use super::which::{AppLookFlags, ClusterFlags, WhichFlags};
 use crate::cli::Context;
 use crate::cli::hosts::ChangeFlags;
+use crate::error::JobError;
 use crate::jobs::app::{AppLookOptions, backup, backups, deploy, restore};
-use crate::jobs::{JobError, installation};
+use crate::jobs::installation;
 use crate::run::Command;
 use crate::ui;
 

@@ -4,8 +4,8 @@ use std::path::PathBuf;
 
 use super::which::ClusterFlags;
 use crate::cli::{ArtifactFlag, Context, OutputFormat};
+use crate::error::JobError;
 use crate::event::Event;
-use crate::jobs::JobError;
 use crate::jobs::app::config;
 use crate::say;
 use crate::ui;

@@ -4,7 +4,7 @@ use super::config::AtSiteFlags;
 use super::registry::RegistryFlags;
 use crate::cli::Context;
 use crate::cli::hosts::ChangeFlags;
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::app::{AppOutcome, deploy};
 use crate::jobs::installation;
 use crate::ledger::plan::DeployOptions;

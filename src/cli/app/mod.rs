@@ -10,7 +10,7 @@ mod which;
 use clap::Subcommand;
 
 use super::Context;
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::app::{history, list, remove, rollback};
 use crate::run::Command;
 use crate::ui;

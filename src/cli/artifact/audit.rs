@@ -4,9 +4,9 @@ use std::path::PathBuf;
 
 use crate::cli::sites::ExitCodeFlag;
 use crate::cli::{Context, OutputFlag};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::artifact::audit;
-use crate::jobs::sites::question;
+use crate::jobs::fleet::question;
 use crate::ui;
 
 /// List the advisories that affect a bundle or a site, by severity

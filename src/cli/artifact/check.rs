@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use crate::cli::{ArtifactFlag, Context, OutputFlag};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::artifact::check;
 use crate::ui;
 

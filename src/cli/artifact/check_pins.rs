@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use crate::cli::{Context, OutputFlag};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::artifact::export::{ExportInputs, pins};
 use crate::{say, ui};
 

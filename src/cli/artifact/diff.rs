@@ -3,8 +3,8 @@
 use std::path::PathBuf;
 
 use crate::cli::{OutputFlag, OutputFormat};
+use crate::error::{JobError, Kind};
 use crate::jobs::artifact::diff;
-use crate::jobs::{JobError, Kind};
 use crate::ui;
 
 /// Show the differences between two bundles

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use clap::ValueEnum;
 
 use crate::cli::{Context, ExecutablesFlag, OutputFormat, PassphraseFlag};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::artifact::export;
 use crate::jobs::artifact::sign::Signing;
 use crate::sbom::Depth;

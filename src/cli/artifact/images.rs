@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use clap::Subcommand;
 
 use crate::cli::{ArtifactFlag, Context, OutputFlag, OutputFormat};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::artifact::images::push::{self, Destination, NamedRegistry};
 use crate::jobs::artifact::images::{export, list};
 use crate::{quantity, say, ui};

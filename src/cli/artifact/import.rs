@@ -2,7 +2,7 @@
 
 use crate::cli::artifact::store::StoreFlags;
 use crate::cli::{ArtifactFlag, Context, OutputFlag};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::artifact::import;
 use crate::{quantity, say, ui};
 

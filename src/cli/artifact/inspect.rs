@@ -1,7 +1,7 @@
 //! `kk artifact inspect`
 
 use crate::cli::{ArtifactFlag, OutputFlag, OutputFormat};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::artifact::inspect;
 use crate::ui;
 

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use crate::cli::{ArtifactFlag, Context, OutputFormat};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::artifact::join;
 use crate::{quantity, say, ui};
 

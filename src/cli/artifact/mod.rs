@@ -20,7 +20,7 @@ mod verify;
 
 use clap::Subcommand;
 
-use crate::jobs::JobError;
+use crate::error::JobError;
 
 /// Make, check and inspect bundles
 #[derive(Subcommand, Debug)]

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use clap::Subcommand;
 
 use crate::cli::{Context, OutputFormat};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::artifact::packages;
 use crate::{quantity, say, ui};
 

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use clap::ValueEnum;
 
 use crate::cli::{ArtifactFlag, Context, OutputFormat};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::artifact::sbom::{self, BillFormat};
 use crate::sbom::Depth;
 use crate::ui;

@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 use std::path::PathBuf;
 
 use crate::cli::{ArtifactFlag, Context, OutputFlag};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::artifact::serve;
 use crate::ui;
 

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use crate::cli::{ArtifactFlag, Context, OutputFormat, PassphraseFlag};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::artifact::sign;
 use crate::{say, ui};
 

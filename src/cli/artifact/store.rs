@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use clap::Subcommand;
 
 use crate::cli::{Context, OutputFlag};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::artifact::import::TargetStore;
 use crate::jobs::artifact::store;
 use crate::{quantity, say, ui};

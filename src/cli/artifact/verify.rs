@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use crate::bundle::VerifyDepth;
 use crate::bundle::parts::cut::numbers;
 use crate::cli::{ArtifactFlag, Context, OutputFlag};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::artifact::verify;
 use crate::language::Language;
 use crate::{say, ui};

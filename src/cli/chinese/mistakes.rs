@@ -4,7 +4,7 @@ use std::error::Error;
 
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 
-use crate::jobs::{JobError, Kind};
+use crate::error::{JobError, Kind};
 
 /// What clap says of a mistake, in Chinese; `None` for what is no mistake, such as `--help`, and for what clap alone has words for.
 pub fn explain(error: &clap::Error) -> Option<JobError> {

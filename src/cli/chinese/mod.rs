@@ -10,7 +10,7 @@ use clap::builder::{PossibleValue, StyledStr};
 use clap::{Arg, Command, CommandFactory, FromArgMatches, Parser};
 
 use super::{Cli, overview};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::language::catalogue::{ClapHeadings, HelpTexts};
 use crate::language::lines::{cells, wrap};
 

@@ -6,11 +6,11 @@ use std::path::PathBuf;
 use crate::cli::hosts::{ChangeFlags, PeersFlag, SkipFlag};
 use crate::cli::{Context, SiteArtifactFlag};
 use crate::cluster::ContainerManager;
+use crate::error::{JobError, Kind};
 use crate::jobs::create::cluster::{self, InstallVerb, InstallationOutcome};
 use crate::jobs::create::this_machine::{self, NewClusterChoices, PreparedMachine};
-use crate::jobs::site::{ChangeOptions, skipped_hosts};
-use crate::jobs::{JobError, Kind};
 use crate::run::Command;
+use crate::site::{ChangeOptions, skipped_hosts};
 use crate::ui;
 
 /// Install a cluster from a bundle onto bare hosts

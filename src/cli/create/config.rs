@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use crate::cli::{Context, OutputFormat};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::create::config;
 use crate::ui;
 

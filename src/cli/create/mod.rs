@@ -7,7 +7,7 @@ pub mod manifest;
 
 use clap::Subcommand;
 
-use crate::jobs::JobError;
+use crate::error::JobError;
 
 /// Create a cluster, a cluster file, a manifest or an Application
 #[derive(Subcommand, Debug)]

@@ -4,8 +4,8 @@ use std::path::PathBuf;
 
 use super::SitesFlag;
 use crate::cli::report::Lang;
-use crate::jobs::JobError;
-use crate::jobs::sites::add;
+use crate::error::JobError;
+use crate::jobs::fleet::add;
 use crate::ui;
 
 /// Register a site with the key that signs its receipts

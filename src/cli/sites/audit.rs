@@ -2,9 +2,9 @@
 
 use super::{AdvisoriesFlag, ExitCodeFlag, SitesFlag};
 use crate::cli::{Context, OutputFlag};
-use crate::jobs::JobError;
-use crate::jobs::sites::survey::Survey;
-use crate::jobs::sites::{self, KnownSites, audit, question};
+use crate::error::JobError;
+use crate::jobs::fleet::survey::Survey;
+use crate::jobs::fleet::{self, KnownSites, audit, question};
 use crate::ui;
 
 /// List the advisories that affect each site, by severity
@@ -24,7 +24,7 @@ pub struct Args {
 
 pub fn run(args: Args) -> Result<(), JobError> {
     let context = Context::new(args.output.output)?;
-    let records = sites::records(args.records.sites.as_ref())?;
+    let records = fleet::records(args.records.sites.as_ref())?;
     let database = question::load(&args.advisories.or_of(&records), &context.events)?;
     let known = KnownSites::read(&records, &context.events)?;
     let audit = audit::audit(&Survey::of(&known, &database, &context.events));

@@ -6,10 +6,10 @@ use clap::ValueEnum;
 
 use super::SitesFlag;
 use crate::cli::{Context, ExecutablesFlag, OutputFlag, PassphraseFlag};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::artifact::export::{self, ExportInputs};
 use crate::jobs::artifact::sign::Signing;
-use crate::jobs::sites;
+use crate::jobs::fleet;
 use crate::sbom::Depth;
 use crate::ui;
 
@@ -80,7 +80,7 @@ impl Format {
 
 pub fn run(args: Args) -> Result<(), JobError> {
     let context = Context::new(args.output.output)?;
-    let records = sites::records(args.records.sites.as_ref())?;
+    let records = fleet::records(args.records.sites.as_ref())?;
     let inputs = ExportInputs {
         manifest: args.manifest,
         concurrency: args.concurrency,
@@ -104,8 +104,8 @@ pub fn run(args: Args) -> Result<(), JobError> {
         records: None,
     };
     let ending = args.format.ending().to_owned();
-    let options = sites::export::SitesExportOptions { export, folder: args.output_folder, ending, sites: args.only };
-    let groups = context.runtime.block_on(sites::export::run(&records, &options, &context.events))?;
+    let options = fleet::export::SitesExportOptions { export, folder: args.output_folder, ending, sites: args.only };
+    let groups = context.runtime.block_on(fleet::export::run(&records, &options, &context.events))?;
     match context.json() {
         true => ui::print_json(&groups),
         false => ui::print_line(&ui::site_groups(&groups)),

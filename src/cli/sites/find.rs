@@ -2,9 +2,9 @@
 
 use super::{AdvisoriesFlag, ExitCodeFlag, SitesFlag};
 use crate::cli::{Context, OutputFlag};
-use crate::jobs::JobError;
-use crate::jobs::sites::survey::Survey;
-use crate::jobs::sites::{self, KnownSites, find, notice, question};
+use crate::error::JobError;
+use crate::jobs::fleet::survey::Survey;
+use crate::jobs::fleet::{self, KnownSites, find, notice, question};
 use crate::ui;
 
 /// Find the sites that a package, an image or an advisory affects
@@ -31,7 +31,7 @@ pub struct Args {
 
 pub fn run(args: Args) -> Result<(), JobError> {
     let context = Context::new(args.output.output)?;
-    let records = sites::records(args.records.sites.as_ref())?;
+    let records = fleet::records(args.records.sites.as_ref())?;
     let database = question::read(&args.package, &args.advisories.or_of(&records), &context.events)?;
     let known = KnownSites::read(&records, &context.events)?;
     let found = find::found(&Survey::of(&known, &database, &context.events));

@@ -12,10 +12,10 @@ use clap::Subcommand;
 
 use super::report::Lang;
 use super::{Context, OutputFlag};
-use crate::jobs::JobError;
-use crate::jobs::sites::{self, KnownSites, list, page};
-use crate::sites::Records;
-use crate::sites::verdict::Tally;
+use crate::error::JobError;
+use crate::fleet::Records;
+use crate::fleet::verdict::Tally;
+use crate::jobs::fleet::{self, KnownSites, list, page};
 use crate::ui;
 
 /// List which sites have which release, from their receipts
@@ -80,7 +80,7 @@ pub(super) struct ExitCodeFlag {
 
 impl ExitCodeFlag {
     pub(super) fn check(&self, tally: &Tally) -> Result<(), JobError> {
-        if self.exit_code { sites::find::require_not_affected(tally) } else { Ok(()) }
+        if self.exit_code { fleet::find::require_not_affected(tally) } else { Ok(()) }
     }
 }
 
@@ -94,7 +94,7 @@ pub fn run(args: Args) -> Result<(), JobError> {
         None => {}
     }
     let context = Context::new(args.output.output)?;
-    let records = sites::records(args.records.sites.as_ref())?;
+    let records = fleet::records(args.records.sites.as_ref())?;
     let known = KnownSites::read(&records, &context.events)?;
     if let Some(path) = args.output_file {
         let language = Lang::or_spoken(args.lang);

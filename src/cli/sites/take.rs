@@ -4,8 +4,8 @@ use std::path::PathBuf;
 
 use super::SitesFlag;
 use crate::cli::{Context, OutputFlag};
-use crate::jobs::JobError;
-use crate::jobs::sites::{self, take};
+use crate::error::JobError;
+use crate::jobs::fleet::{self, take};
 use crate::ui;
 
 /// File receipts and support bundles under the site whose key signed them
@@ -25,7 +25,7 @@ pub struct Args {
 
 pub fn run(args: Args) -> Result<(), JobError> {
     let context = Context::new(args.output.output)?;
-    let records = sites::records(args.records.sites.as_ref())?;
+    let records = fleet::records(args.records.sites.as_ref())?;
     let outcome = context.runtime.block_on(take::run(&records, &args.files, &context.events))?;
     match context.json() {
         true => ui::print_json(&outcome.taken)?,

@@ -9,11 +9,12 @@ use clap::Subcommand;
 
 use crate::cli::hosts::{ChangeFlags, PeersFlag, SkipFlag};
 use crate::cli::{Context, SiteArtifactFlag, init};
+use crate::error::{JobError, Kind};
 use crate::event::Event;
-use crate::jobs::site::skipped_hosts;
-use crate::jobs::{JobError, Kind, installation, upgrade};
+use crate::jobs::{installation, upgrade};
 use crate::plan::upgrade::IgnorableCheck;
 use crate::run;
+use crate::site::skipped_hosts;
 use crate::ui;
 
 /// Upgrade a cluster to the Kubernetes release in its file, minor by minor

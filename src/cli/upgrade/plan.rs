@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use crate::cli::create::manifest::PackFlags;
 use crate::cli::{Context, OutputFlag};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::create::config;
 use crate::jobs::upgrade::path;
 use crate::ui;

@@ -14,11 +14,12 @@ use crate::chart::archive::{LARGEST, same_version};
 use crate::chart::{documents, folder};
 use crate::cluster::{Addon, AddonChart, Cluster, CustomScript, Implied};
 use crate::disk::{self, DocumentKind};
+use crate::error::{JobError, Kind};
+use crate::files;
 use crate::install::addons;
 use crate::install::monitoring::MonitoringPages;
 use crate::install::scripts::PreparedScript;
 use crate::jobs::bundle::scripts::prepared;
-use crate::jobs::{JobError, Kind, files};
 use crate::oci::Image;
 use crate::yaml::{self, LoadError};
 

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use super::chosen;
 use crate::cluster::Implied;
+use crate::error::{JobError, Kind};
 use crate::event::Events;
 use crate::host::Script;
 use crate::install::monitoring::CONSOLE;
@@ -11,11 +12,10 @@ use crate::install::release::{Release, differences};
 use crate::install::{HostFindings, NodeState};
 use crate::jobs::installation::Installation;
 pub use crate::jobs::installation::{InstallationOptions, InstallationOutcome};
-use crate::jobs::site::summary;
-use crate::jobs::{JobError, Kind};
 use crate::plan::{self, InstallExtent};
 use crate::printable;
 use crate::run::Command;
+use crate::site::summary;
 
 /// Verifies, checks, asks; then pushes the images of the bundle and installs these addons, all where none is named.
 pub async fn run(

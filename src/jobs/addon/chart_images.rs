@@ -11,11 +11,11 @@ use crate::bundle::Inventory;
 use crate::chart::images::{self, FoundImages};
 use crate::chart::{ChartContents, Helm, HelmError, RenderOptions, schema, values};
 use crate::cluster::{Addon, Cluster};
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
 use crate::host::local::own_arch;
 use crate::jobs::bundle::acceptance::AcceptedBundle;
 use crate::jobs::bundle::missing_content;
-use crate::jobs::{JobError, Kind};
 use crate::plan::InstallExtent;
 use crate::plan::suffice::{self, ClusterNeeds};
 

@@ -5,9 +5,10 @@ use std::path::PathBuf;
 use serde::Serialize;
 
 use super::{look, named};
+use crate::error::JobError;
+use crate::files;
 use crate::install::release::HelmRelease;
-use crate::jobs::site::{ConnectOptions, Site};
-use crate::jobs::{JobError, files};
+use crate::site::{ConnectOptions, Site};
 
 /// What the command was asked to do.
 pub struct AddonListOptions {

@@ -15,11 +15,11 @@ pub mod remove_rollback;
 
 use std::time::Duration;
 
-use super::site::Hosts;
-use super::{JobError, Kind};
 use crate::cluster::{Cluster, Implied};
+use crate::error::{JobError, Kind};
 use crate::host::Script;
 use crate::install::release::{self, HelmRelease, Release};
+use crate::site::Hosts;
 
 /// How long a control plane may take to list its releases.
 const PATIENCE: Duration = Duration::from_secs(60);

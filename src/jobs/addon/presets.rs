@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::addon_files::OpenEntry;
 use crate::bundle::Inventory;
 use crate::cluster::{Addon, AddonChart, Cluster, Implied, NetworkPlugin};
-use crate::jobs::{JobError, Kind};
+use crate::error::{JobError, Kind};
 use crate::preset::{self, Preset};
 
 /// The longest file of an addon that is read, in bytes.

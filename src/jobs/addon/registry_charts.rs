@@ -5,14 +5,14 @@ use std::collections::BTreeMap;
 use crate::chart::archive::LARGEST;
 use crate::chart::repository::{ARCHIVE_MEDIA_TYPE, tag};
 use crate::cluster::{AddonChart, Cluster};
+use crate::error::{JobError, Kind};
 use crate::image::manifest::{self, DocumentContent};
 use crate::image::pull::fetch_manifest;
 use crate::image::{RegistryClient, blob};
 use crate::install::registry::{self, Instance};
 use crate::jobs::registry::reach::open_tunnel;
-use crate::jobs::site::Connected;
-use crate::jobs::{JobError, Kind};
 use crate::oci::Reference;
+use crate::site::Connected;
 
 /// Archives by the address of their chart; see [`address`].
 pub type RegistryCharts = BTreeMap<String, Vec<u8>>;

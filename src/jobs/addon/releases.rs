@@ -9,8 +9,8 @@ use super::addon_files::{AddonFiles, Manifests, Values};
 use crate::chart::documents;
 use crate::cluster::set_values::{has_places, mapping};
 use crate::cluster::{Addon, Cluster};
+use crate::error::{JobError, Kind};
 use crate::install::release::{HelmHome, Release, Tools, packed};
-use crate::jobs::{JobError, Kind};
 use crate::yaml;
 
 /// All of them, in the order of the file.

@@ -4,14 +4,15 @@ use std::path::PathBuf;
 
 use super::{look, named, unknown};
 use crate::cluster::Cluster;
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
+use crate::files;
 use crate::host::Step;
 use crate::install::release::{self, HelmRelease};
-use crate::jobs::site::hosts_claim::who_answers;
-use crate::jobs::site::{ChangeOptions, Site};
-use crate::jobs::{JobError, Kind, files};
 use crate::plan;
 use crate::run::{Command, RunSummary};
+use crate::site::hosts_claim::who_answers;
+use crate::site::{ChangeOptions, Site};
 
 /// What a command about one release was asked to do.
 pub struct AddonOptions {

@@ -4,8 +4,8 @@ use std::path::{Path, PathBuf};
 
 use crate::cluster::Cluster;
 use crate::disk::{self, DocumentKind};
-use crate::jobs::site::Intent;
-use crate::jobs::{JobError, Kind};
+use crate::error::{JobError, Kind};
+use crate::site::Intent;
 use crate::trust::{Namespace, PublicKey, Signature};
 
 /// Who has approved what is to be run; `None` where the site asks for no approval, or where nothing is changed.
@@ -54,8 +54,8 @@ fn signature_of(plan: &Path) -> PathBuf {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::jobs::site::PlanFile;
     use crate::plan::tests::cluster;
+    use crate::site::PlanFile;
     use crate::trust::SigningKey;
 
     fn told(cluster: &Cluster, intent: Intent) -> Result<Option<String>, String> {

@@ -13,14 +13,15 @@ use super::{refuse_name, schedule};
 use crate::backup::Upload;
 use crate::backup::archive::{ExposedSecret, Header};
 use crate::backup::directory::{self, FileUpload};
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
+use crate::files;
 use crate::jobs::other_cluster::WhichCluster;
-use crate::jobs::site::{ChangeOptions, ConnectOptions, Connected, Intent, Supplies};
-use crate::jobs::{JobError, Kind, files};
 use crate::kube::volumes::{Coverage, coverage};
 use crate::kube::{Application, ArchiveEntry, Export, FailedBackup};
 use crate::ledger::{AttemptState, Backup, BackupFile, BackupPart, Goal, Purpose, Run, Target, plan};
 use crate::run::Command;
+use crate::site::{ChangeOptions, ConnectOptions, Connected, Intent, Supplies};
 
 /// How many backups outside the cluster the log remembers.
 const LOGGED: usize = 500;

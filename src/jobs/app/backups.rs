@@ -11,12 +11,12 @@ use super::list::timestamp;
 use super::reached::{Opened, ReachedCluster, Seen};
 use super::{AppChangeOptions, AppLookOptions, AppOutcome, not_there, refuse_name};
 use crate::digest::Digest;
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
-use crate::jobs::site::Intent;
-use crate::jobs::{JobError, Kind};
 use crate::kube::ArchiveEntry;
 use crate::ledger::{Backup, BackupPart, Purpose, Run, plan};
 use crate::run::Command;
+use crate::site::Intent;
 use crate::{backup, printable, say};
 
 #[derive(Clone, Debug, Serialize)]

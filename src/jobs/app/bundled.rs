@@ -12,7 +12,8 @@ use crate::application::{self, ApplicationSpec, LARGEST_FILE, PLACE, binary};
 use crate::bundle::{Bundle, Verified};
 use crate::chart::archive::LARGEST;
 use crate::disk;
-use crate::jobs::{JobError, Kind, files};
+use crate::error::{JobError, Kind};
+use crate::files;
 use crate::yaml::{self, LoadError};
 
 /// An application with its files, as a bundle has it.

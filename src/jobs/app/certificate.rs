@@ -6,10 +6,10 @@ use std::path::PathBuf;
 use time::OffsetDateTime;
 
 use crate::disk::{self, DocumentKind};
+use crate::error::{JobError, Kind};
 use crate::install::certs::{Pair, check_without_ca, read_pem};
-use crate::jobs::site::{NewKeys, Site};
-use crate::jobs::{JobError, Kind};
 use crate::quantity;
+use crate::site::{NewKeys, Site};
 
 /// `kk status` reports a certificate that expires sooner, in seconds.
 const SOON: i64 = 30 * 86_400;

@@ -7,9 +7,8 @@ use tokio::sync::{MappedMutexGuard, Mutex, MutexGuard};
 use super::AppOutcome;
 use super::reached::ReachedCluster;
 use crate::cluster::Cluster;
+use crate::error::{JobError, Kind};
 use crate::event::Event;
-use crate::jobs::site::{ChangeOptions, Connected, Supplies};
-use crate::jobs::{JobError, Kind};
 use crate::kube::Application;
 use crate::ledger::plan::Refusal;
 use crate::ledger::{self, Action, Failure, Goal, Ledger, Purpose, Run};
@@ -17,6 +16,7 @@ use crate::plan::application::{Supply, change, keys, title};
 use crate::plan::{Plan, Preview};
 use crate::quantity;
 use crate::run::{Command, Invocation, RunSummary};
+use crate::site::{ChangeOptions, Connected, Supplies};
 
 struct State {
     run: Run<Application>,

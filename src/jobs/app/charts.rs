@@ -5,10 +5,10 @@ use std::time::Duration;
 
 use crate::application::fill::REGISTRY;
 use crate::chart::images::in_yaml;
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
 use crate::host::{Machine, Script};
 use crate::install::release::{Release, rendered};
-use crate::jobs::{JobError, Kind};
 
 /// How long Helm may take for one chart.
 const PATIENCE: Duration = Duration::from_secs(120);

@@ -8,10 +8,10 @@ use super::reached::demand;
 use super::{refuse_name, settings};
 use crate::application::Setting;
 use crate::application::answers::{self, default_of, must_be_answered, unfit};
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
 use crate::jobs::bundle::open_bundle;
 use crate::jobs::other_cluster::WhichCluster;
-use crate::jobs::{JobError, Kind};
 use crate::language;
 use crate::say;
 

@@ -13,6 +13,7 @@ use super::source::{Source, is_non_root};
 use super::{AppOutcome, refuse_name};
 use crate::backup::archive::Header;
 use crate::cluster::Cluster;
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
 use crate::install::application;
 use crate::install::release::{HelmHome, Tools};
@@ -20,14 +21,13 @@ use crate::install::runtime::unmirrored;
 use crate::jobs::bundle::supplies::supplies;
 use crate::jobs::installation::{self, Installation, OpenedInstallation};
 use crate::jobs::other_cluster::{self, ClientPrograms, WhichCluster};
-use crate::jobs::site::{AllowedHosts, NewKeys};
-use crate::jobs::{JobError, Kind};
 use crate::ledger::plan::DeployOptions;
 use crate::ledger::{BundleId, Run};
 use crate::plan::InstallExtent;
 use crate::plan::application::{Supply, change};
 use crate::run::Command;
 use crate::say;
+use crate::site::{AllowedHosts, NewKeys};
 
 pub struct AppDeployOptions {
     pub cluster: WhichCluster,

@@ -14,15 +14,15 @@ use super::source::Source;
 use super::summary::{self, Extras};
 use super::{charts, restore};
 use crate::backup::archive::Header;
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
 use crate::host::Script;
 use crate::install::application::{self, ClusterState};
-use crate::jobs::site::{NewKeys, Site};
-use crate::jobs::{JobError, Kind};
 use crate::kube::Kubectl;
 use crate::language::Language;
 use crate::ledger::plan::{DeployOptions, deploy};
 use crate::ledger::{Action, BundleId, Failure, Ledger, Plan, Version};
+use crate::site::{NewKeys, Site};
 
 /// What is to be deployed.
 pub struct Request<'a> {

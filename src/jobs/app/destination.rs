@@ -13,9 +13,10 @@ use crate::backup::{SUFFIX, StoredBackup, Upload};
 use crate::cluster::validate::{self, Problems};
 use crate::cluster::{Backups, Cluster};
 use crate::disk::{self, DocumentKind};
+use crate::error::{JobError, Kind};
+use crate::files;
 use crate::host::{Machine, Script, quote};
-use crate::jobs::site::Hosts;
-use crate::jobs::{JobError, Kind, files};
+use crate::site::Hosts;
 use crate::yaml::{self, LoadError, YamlPath};
 
 /// The settings of backups, and the CA that they name.

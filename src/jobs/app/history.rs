@@ -5,8 +5,8 @@ use serde::Serialize;
 use super::list::timestamp;
 use super::reached::Seen;
 use super::{AppLookOptions, not_there, refuse_name};
+use crate::error::JobError;
 use crate::event;
-use crate::jobs::JobError;
 use crate::ledger::{Attempt, AttemptState, Goal, Ledger, Observed, plan};
 use crate::printable;
 

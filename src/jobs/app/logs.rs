@@ -2,8 +2,8 @@
 
 use super::reached::Seen;
 use super::{AppLookOptions, chosen, not_there, refuse_name};
+use crate::error::{JobError, Kind};
 use crate::event;
-use crate::jobs::{JobError, Kind};
 use crate::kube::{LineSink, LogOptions, MOST_FOLLOWED, Snapshot};
 
 /// Passes on the logs of these services; without names, of all.

@@ -29,12 +29,12 @@ pub mod status;
 mod summary;
 
 use super::other_cluster::WhichCluster;
-use super::site::{ChangeOptions, ConnectOptions};
-use super::{JobError, Kind};
 use crate::cluster::names;
+use crate::error::{JobError, Kind};
 use crate::ledger::{Failure, Role};
 use crate::printable;
 use crate::run::RunSummary;
+use crate::site::{ChangeOptions, ConnectOptions};
 
 /// The longest name of an application: those of its releases begin with it.
 const LONGEST_NAME: usize = 40;

@@ -16,12 +16,12 @@ use crate::application::fill::KnownSettings;
 use crate::application::objects::{ApplicationObjects, has_secret, secret_item};
 use crate::application::{VersionRecord, duration};
 use crate::digest::Digest;
+use crate::error::JobError;
 use crate::install::application::{self, ClusterState, of_chart, stores};
 use crate::install::release::{Release, Tools, packed_objects};
-use crate::jobs::JobError;
-use crate::jobs::site::password;
 use crate::kube::{Delivery, PULL_SECRET, Secrets};
 use crate::ledger::{BundleId, Ledger, ReleaseDigest, Version};
+use crate::site::password;
 
 type Values = BTreeMap<String, SecretString>;
 

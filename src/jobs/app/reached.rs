@@ -3,16 +3,16 @@
 use std::path::PathBuf;
 
 use crate::cluster::Cluster;
+use crate::error::{JobError, Kind};
 use crate::event::Events;
 use crate::install::release::{HelmHome, Tools};
 use crate::jobs::bundle::acceptance::Demand;
 use crate::jobs::other_cluster::{self, ClientPrograms, WhichCluster};
-use crate::jobs::site::hosts_claim::{beside_others, this_machine, who_answers};
-use crate::jobs::site::{ChangeOptions, ConnectOptions, Connected, Hosts, Site, on_this_machine};
-use crate::jobs::{JobError, Kind};
 use crate::kube::{Application, Kubectl, Snapshot};
 use crate::ledger::{Failure, Ledger, Observed};
 use crate::run::Command;
+use crate::site::hosts_claim::{beside_others, this_machine, who_answers};
+use crate::site::{ChangeOptions, ConnectOptions, Connected, Hosts, Site, on_this_machine};
 
 /// The hosts on which kubectl can run.
 #[derive(Clone, Copy)]

@@ -11,10 +11,11 @@ use serde_json::json;
 
 use crate::application::ApplicationSpec;
 use crate::bundle::Inventory;
+use crate::error::{JobError, Kind};
 use crate::event::Events;
 use crate::install::registry::PlacedImage;
 use crate::jobs::artifact::images::push::NamedRegistry;
-use crate::jobs::{JobError, Kind, password};
+use crate::jobs::password;
 use crate::oci::Reference;
 use crate::plan::PushImages;
 

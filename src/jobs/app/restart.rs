@@ -3,8 +3,8 @@
 use super::change::{carry_out, stages};
 use super::reached::{Opened, ReachedCluster};
 use super::{AppChangeOptions, AppOutcome, chosen, not_there, refuse_name};
+use crate::error::{JobError, Kind};
 use crate::event::Events;
-use crate::jobs::{JobError, Kind};
 use crate::ledger::{Action, Goal, Plan, Role, Run};
 use crate::run::Command;
 use crate::say;

@@ -16,12 +16,12 @@ use super::destination::Settings;
 use super::reached::{Opened, ReachedCluster, Seen};
 use super::{AppOutcome, refuse_name, summary};
 use crate::backup::archive::{ArchiveError, Header};
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events, phase};
-use crate::jobs::site::{Intent, read_backup_keys};
-use crate::jobs::{JobError, Kind};
 use crate::kube::{Application, ArchiveSource, volumes};
 use crate::ledger::{Backup, BackupPart, Ledger, Purpose, Run, Version, plan};
 use crate::run::Command;
+use crate::site::{Intent, read_backup_keys};
 use crate::{disk, printable, say};
 
 pub struct AppRestoreOptions {

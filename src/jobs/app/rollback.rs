@@ -3,8 +3,8 @@
 use super::change::{carry_out, refused, stages};
 use super::reached::{Opened, ReachedCluster};
 use super::{AppChangeOptions, AppOutcome, refuse_name, summary};
+use crate::error::JobError;
 use crate::event::Events;
-use crate::jobs::JobError;
 use crate::ledger::{Run, plan};
 use crate::run::Command;
 use crate::say;

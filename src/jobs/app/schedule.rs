@@ -14,17 +14,17 @@ use super::reached::ReachedCluster;
 use crate::apiserver::ApiAccess;
 use crate::cluster::{Backups, Cluster, Host};
 use crate::digest::Measured;
+use crate::error::{JobError, Kind};
 use crate::event::phase;
 use crate::host::local::own_arch;
 use crate::host::part::BundleFile;
 use crate::host::{Machine, Script, Step};
 use crate::install::application::schedule::{self, BINARIES, Schedule};
-use crate::jobs::site::{OWN_PROGRAM, Supplies};
-use crate::jobs::{JobError, Kind};
 use crate::kube::{Application, ArchiveEntry};
 use crate::plan::Plan;
 use crate::plan::application::with_step;
 use crate::run::Command;
+use crate::site::{OWN_PROGRAM, Supplies};
 use crate::{disk, printable};
 
 fn backup_host(cluster: &Cluster) -> Option<&Host> {

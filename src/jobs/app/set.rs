@@ -10,13 +10,13 @@ use super::reached::ReachedCluster;
 use super::settings::{self, Fallback};
 use super::source::Source;
 use super::{AppChangeOptions, AppOutcome, not_there, refuse_name};
+use crate::error::{JobError, Kind};
 use crate::event::Events;
-use crate::jobs::site::{NewKeys, Site};
-use crate::jobs::{JobError, Kind};
 use crate::ledger::plan::DeployOptions;
 use crate::ledger::{Run, Version};
 use crate::run::Command;
 use crate::say;
+use crate::site::{NewKeys, Site};
 
 pub struct AppSetOptions {
     pub application: AppChangeOptions,

@@ -11,8 +11,9 @@ use crate::application::{ApplicationSpec, Setting, binary};
 use crate::backup::archive::Header;
 use crate::cluster::Cluster;
 use crate::disk::{self, DocumentKind, FileAccess};
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
-use crate::jobs::{JobError, Kind, files};
+use crate::files;
 use crate::yaml::{LoadError, nearest};
 
 /// Where the answers for an application are, where nobody names another place.

@@ -5,8 +5,8 @@ use serde::Serialize;
 use super::list::{self, AppRow, AppState};
 use super::reached::Seen;
 use super::{AppLookOptions, not_there, refuse_name};
+use crate::error::{JobError, Kind};
 use crate::event;
-use crate::jobs::{JobError, Kind};
 use crate::kube::{AlertState, AlertStatus, PodStatus, Snapshot};
 
 #[derive(Clone, Debug, Serialize)]

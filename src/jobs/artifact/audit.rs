@@ -6,19 +6,20 @@ use std::sync::Arc;
 use super::sbom;
 use crate::bundle::{Bundle, Inventory, Verified};
 use crate::cluster::Cluster;
+use crate::error::{JobError, Kind};
 use crate::event::Events;
+use crate::files;
+use crate::fleet::ReleaseNote;
+use crate::fleet::database::Database;
+use crate::fleet::search::Search;
+use crate::fleet::verdict::{Reason, Verdict};
 use crate::jobs::bundle::acceptance::Demand;
 use crate::jobs::bundle::{default_bundle, open_bundle};
-use crate::jobs::site::Site;
-use crate::jobs::sites::audit::{self, Audit, SiteAudit};
-use crate::jobs::sites::survey::{self, Unclear};
-use crate::jobs::sites::{keep, now};
-use crate::jobs::{JobError, Kind, files};
+use crate::jobs::fleet::audit::{self, Audit, SiteAudit};
+use crate::jobs::fleet::survey::{self, Unclear};
+use crate::jobs::fleet::{keep, now};
 use crate::sbom::{Depth, Scans};
-use crate::sites::ReleaseNote;
-use crate::sites::database::Database;
-use crate::sites::search::Search;
-use crate::sites::verdict::{Reason, Verdict};
+use crate::site::Site;
 
 /// A bundle that is ready to be searched.
 struct Scanned {

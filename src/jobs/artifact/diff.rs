@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use crate::bundle::{InventoryDiff, diff::ContentChange};
 use crate::digest::Digest;
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::bundle::open_bundle;
 
 /// What changed from one bundle to another.

@@ -10,14 +10,15 @@ use serde::Serialize;
 use crate::bundle::store::{PutOutcome, Store, StoreError};
 use crate::bundle::{Bundle, ContentHolder, EntryReader, ExpectedContent, Member, Unverified, VerifyDepth};
 use crate::digest::Digest;
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
+use crate::files;
 use crate::jobs::bundle::acceptance::Demand;
 use crate::jobs::bundle::delta_content;
 use crate::jobs::bundle::open_bundle::{self, damaged};
-use crate::jobs::site::{Site, lock_store};
-use crate::jobs::{JobError, Kind, files};
 use crate::quantity;
 use crate::run::Command;
+use crate::site::{Site, lock_store};
 use crate::trust::receipt::DeliveryState;
 
 /// What the command was asked to do.

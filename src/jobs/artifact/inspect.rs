@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use crate::bundle::Inventory;
 use crate::digest::Digest;
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::bundle::open_bundle;
 use crate::trust::SignatureFile;
 

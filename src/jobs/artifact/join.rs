@@ -8,10 +8,11 @@ use serde::Serialize;
 use crate::bundle::ArchiveFormat;
 use crate::bundle::parts::{self, BundleLocation, JoinError, PartSet};
 use crate::digest::Digest;
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
+use crate::files;
 use crate::jobs::bundle::acceptance::Demand;
 use crate::jobs::bundle::open_bundle;
-use crate::jobs::{JobError, Kind, files};
 
 /// What the command was asked to do.
 #[derive(Clone, Debug)]

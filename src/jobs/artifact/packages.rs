@@ -11,9 +11,9 @@ use serde::Serialize;
 
 use crate::digest::Digest;
 use crate::disk::{self, DocumentKind, FileAccess};
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
 use crate::install::packages::package;
-use crate::jobs::{JobError, Kind};
 use crate::packages::{self, Manager, PackagesError, RepositoryFile, RepositoryFiles};
 use crate::plan::preflight;
 

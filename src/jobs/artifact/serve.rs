@@ -12,13 +12,13 @@ use tokio::sync::watch;
 use crate::bundle::{Bundle, Verified};
 use crate::digest::Digest;
 use crate::disk::{self, DocumentKind};
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
 use crate::image::manifest::LARGEST_DOCUMENT;
 use crate::image::referrer::Referrer;
 use crate::image::serve::listen::{BlobSource, RequestWatcher};
 use crate::image::serve::{RegistryServer, Served, ServerLimits, Shelf, tls};
 use crate::jobs::bundle::open_bundle;
-use crate::jobs::{JobError, Kind};
 use crate::quantity;
 
 /// What the command was asked to do.

@@ -8,11 +8,13 @@ use serde::Serialize;
 use crate::bundle::parts::BundleLocation;
 use crate::bundle::{self, ArchiveFormat, SignError};
 use crate::digest::Digest;
+use crate::error::{JobError, Kind};
 use crate::event::{self, Event, Events};
+use crate::files;
 use crate::jobs::bundle::acceptance::Demand;
 use crate::jobs::bundle::open_bundle;
+use crate::jobs::key;
 use crate::jobs::password::Passphrase;
-use crate::jobs::{JobError, Kind, files, key};
 use crate::trust::{Endorsement, Namespace, SignatureFile, SigningKey};
 
 /// What the command was asked to do.

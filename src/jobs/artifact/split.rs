@@ -9,10 +9,10 @@ use serde::Serialize;
 use crate::bundle::parts::{self, Cut, CutError, PartHeader, PartWriteError, PartsHeader};
 use crate::bundle::{Bundle, Unverified};
 use crate::digest::Digest;
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
 use crate::jobs::bundle::acceptance::Demand;
 use crate::jobs::bundle::open_bundle;
-use crate::jobs::{JobError, Kind};
 use crate::quantity;
 
 /// What the command was asked to do.

@@ -6,9 +6,9 @@ use serde::Serialize;
 
 use super::import::{self, TargetStore};
 use crate::digest::Digest;
-use crate::jobs::site::{Site, lock_store};
-use crate::jobs::{JobError, Kind};
+use crate::error::{JobError, Kind};
 use crate::run::Command;
+use crate::site::{Site, lock_store};
 
 /// A kept bundle.
 #[derive(Clone, Debug, Serialize)]
@@ -87,7 +87,7 @@ mod tests {
     use crate::bundle::Inventory;
     use crate::bundle::inventory::FORMAT;
     use crate::bundle::store::Store;
-    use crate::jobs::files;
+    use crate::files;
     use crate::trust::receipt::DeliveryState;
 
     fn inventory(name: &str) -> Inventory {

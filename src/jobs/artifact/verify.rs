@@ -8,10 +8,10 @@ use crate::bundle::VerifyDepth;
 use crate::bundle::medium::DamagedPart;
 use crate::bundle::parts::{self, BundleLocation, PartSet};
 use crate::digest::Digest;
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
 use crate::jobs::bundle::acceptance::Demand;
 use crate::jobs::bundle::open_bundle::{self, GatheredBundles};
-use crate::jobs::{JobError, Kind};
 use crate::trust::Accepted;
 
 /// What was checked.

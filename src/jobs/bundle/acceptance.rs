@@ -6,9 +6,10 @@ use std::path::PathBuf;
 
 use crate::bundle::{Inventory, OpenError, SignatureCheck};
 use crate::cluster::Cluster;
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
-use crate::jobs::site::{Site, TrustRecord};
-use crate::jobs::{JobError, Kind, key};
+use crate::jobs::key;
+use crate::site::{Site, TrustRecord};
 use crate::trust::{
     self, Accepted, Namespace, PublicKey, SignatureFile, SignatureFileError, SignatureRefusal, TrustedSigners,
 };

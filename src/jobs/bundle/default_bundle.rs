@@ -8,10 +8,10 @@ use crate::bundle::store::Store;
 use crate::bundle::{ArchiveFormat, ContentHolder, ExpectedContent, Inventory, Member, inventory, write};
 use crate::cluster::Cluster;
 use crate::digest::Digest;
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events, silent};
-use crate::jobs::site::{Delivery, Site};
-use crate::jobs::{JobError, Kind};
 use crate::quantity;
+use crate::site::{Delivery, Site};
 
 /// Where the newest bundle lies that this site had and that brings the release of the cluster file; where none does, the newest of
 /// all. It is told, and proven like any other afterwards.

@@ -7,8 +7,8 @@ use std::time::Instant;
 use crate::bundle::store::{Store, StoreError};
 use crate::bundle::{Bundle, ContentHolder, ExpectedContent, Inventory, Verified};
 use crate::digest::Digest;
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
-use crate::jobs::{JobError, Kind};
 use crate::quantity;
 
 /// The site's store, where it has one.

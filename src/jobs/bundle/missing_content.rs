@@ -5,8 +5,8 @@ use std::path::Path;
 
 use crate::bundle::Inventory;
 use crate::cluster::Cluster;
+use crate::error::{JobError, Kind};
 use crate::host::facts::Facts;
-use crate::jobs::{JobError, Kind};
 use crate::plan::InstallExtent;
 use crate::plan::suffice::{self, Missing};
 

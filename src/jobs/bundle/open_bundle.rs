@@ -12,10 +12,10 @@ use crate::bundle::{
 };
 use crate::cluster::Cluster;
 use crate::digest::Digest;
+use crate::error::{JobError, Kind};
 use crate::event::{self, Event, Events};
-use crate::jobs::site::Site;
-use crate::jobs::{JobError, Kind};
 use crate::quantity;
+use crate::site::Site;
 use crate::trust::Accepted;
 
 /// Bundles that were named.

@@ -7,14 +7,14 @@ use std::time::Duration;
 use crate::bundle::inventory::OsPackages;
 use crate::bundle::{Bundle, Inventory, Verified};
 use crate::cluster::{Cluster, Host};
+use crate::error::{JobError, Kind};
 use crate::host::Script;
 use crate::host::facts::{Facts, MissingPackages};
 use crate::install::packages as install;
 use crate::install::sources::source_of_entry;
-use crate::jobs::site::Connected;
-use crate::jobs::{JobError, Kind};
 use crate::packages::{PackageSet, bringing};
 use crate::plan::{InstallExtent, preflight};
+use crate::site::Connected;
 
 /// How long a host may take to say what it has installed.
 const LIMIT: Duration = Duration::from_secs(120);

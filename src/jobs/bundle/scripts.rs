@@ -5,9 +5,9 @@ use std::path::Path;
 use crate::bundle::Inventory;
 use crate::cluster::{Cluster, CustomScript};
 use crate::disk::{self, DocumentKind};
+use crate::error::{JobError, Kind};
 use crate::host::part::BundleFile;
 use crate::install::scripts::{Material, MaterialContent, PreparedScript};
-use crate::jobs::{JobError, Kind};
 use crate::plan::Scripts;
 
 /// All scripts of a cluster file but those of addons.

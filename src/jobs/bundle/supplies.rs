@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use crate::bundle::{Bundle, Verified};
 use crate::jobs::registry::{push, tasks};
-use crate::jobs::site::{Connected, Supplies};
 use crate::run::ContentSource;
+use crate::site::{Connected, Supplies};
 
 /// For a run on a site that one is connected to.
 pub fn supplies(bundle: &Arc<Bundle<Verified>>, connected: &Connected) -> Supplies {

@@ -6,10 +6,11 @@ use std::time::Duration;
 use time::OffsetDateTime;
 
 use super::site_certificates;
+use crate::error::{JobError, Kind};
 use crate::event::Events;
-use crate::jobs::site::{ConnectOptions, Site};
-use crate::jobs::{JobError, Kind, files};
+use crate::files;
 use crate::plan::expiry::{self, Expiry};
+use crate::site::{ConnectOptions, Site};
 
 /// What the command was asked to do.
 pub struct CheckCertsOptions {

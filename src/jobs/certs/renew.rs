@@ -9,16 +9,17 @@ use time::macros::format_description;
 
 use super::site_certificates;
 use crate::cluster::Cluster;
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
+use crate::files;
 use crate::install::certs::{Certificate, CertificateName, Keys, Pair, Renew};
 use crate::install::renew::{DueCertificate, Renewal};
 use crate::install::{concerns, kubernetes};
-use crate::jobs::site::{ChangeOptions, Claim, Connected, NewKeys, Site, supplied_certificates};
-use crate::jobs::{JobError, Kind, files};
 use crate::language::Language;
 use crate::plan::expiry::{self, CertificateUse, CertificateValidity, Expiry};
 use crate::plan::{self, Plan};
 use crate::run::{Command, RunSummary};
+use crate::site::{ChangeOptions, Claim, Connected, NewKeys, Site, supplied_certificates};
 
 const COMMAND: Command = Command::CertsRenew;
 

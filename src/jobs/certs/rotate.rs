@@ -7,18 +7,19 @@ use time::OffsetDateTime;
 
 use super::{renew, site_certificates};
 use crate::cluster::Cluster;
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
+use crate::files;
 use crate::install::certs::on_hosts::KUBELET;
 use crate::install::certs::{Authority, Certificate, Keys, Pass, Rotation, read_pem};
 use crate::install::kubernetes;
 use crate::install::renew::{DueCertificate, Renewal};
 use crate::install::rotate::RotationPass;
-use crate::jobs::site::{ChangeOptions, Claim, Connected, NewKeys, Site, supplied_certificates};
-use crate::jobs::{JobError, Kind, files};
 use crate::language::Language;
 use crate::plan::expiry::{self, Expiry};
 use crate::plan::{self, Plan};
 use crate::run::{Command, RunSummary};
+use crate::site::{ChangeOptions, Claim, Connected, NewKeys, Site, supplied_certificates};
 
 const COMMAND: Command = Command::CertsRotateCa;
 const PAUSED: &str = "all hosts trust the new CA; restart everything that talks to the API server, then run the same \

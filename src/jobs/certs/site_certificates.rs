@@ -14,8 +14,8 @@ use crate::install::certs::{
 };
 use crate::install::kubernetes::bind_port;
 use crate::install::{concerns, registry};
-use crate::jobs::site::{ConnectOptions, Hosts, Site, reason};
 use crate::plan::expiry::{self, OwnCertificate};
+use crate::site::{ConnectOptions, Hosts, Site, reason};
 
 /// How long a host may take to print its certificates.
 const LIMIT: Duration = Duration::from_secs(60);

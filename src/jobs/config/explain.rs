@@ -3,9 +3,9 @@
 use serde::Serialize;
 
 use super::view;
+use crate::error::{JobError, Kind};
 use crate::install::concerns;
 use crate::install::fields::FieldChange;
-use crate::jobs::{JobError, Kind};
 use crate::yaml::{self, Unknown, YamlField};
 
 /// A field, and the kind of file that it belongs to.

@@ -1,7 +1,7 @@
 //! `kk config template`: the built-in templates, to read and to start one's own from.
 
+use crate::error::{JobError, Kind};
 use crate::install::concerns::built_in_templates;
-use crate::jobs::{JobError, Kind};
 use crate::yaml::nearest;
 
 /// The names of all templates.

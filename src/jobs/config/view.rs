@@ -7,8 +7,8 @@ use serde_json::Value;
 use crate::application::ApplicationFile;
 use crate::cluster::{self, ClusterFile, DIFFERENCES, Replacement, expose};
 use crate::disk::DocumentKind;
-use crate::jobs::files::{self, faulty};
-use crate::jobs::{JobError, Kind};
+use crate::error::{JobError, Kind};
+use crate::files::{self, faulty};
 use crate::manifest::{self, ManifestFile};
 use crate::yaml::{self, LoadError, ParsedFile};
 

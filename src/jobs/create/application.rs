@@ -8,8 +8,8 @@ use crate::application::{self, ApplicationFile};
 use crate::cluster::Metadata;
 use crate::cluster::validate::API_VERSION;
 use crate::disk::{self, DocumentKind};
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
-use crate::jobs::{JobError, Kind};
 use crate::{language, printable, yaml};
 
 const SAMPLE: &str = include_str!("../../../manifests/samples/new-application.yaml");

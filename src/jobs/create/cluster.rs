@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::newcomers;
 pub use super::newcomers::InstallVerb;
 use crate::cluster::Cluster;
+use crate::error::{JobError, Kind};
 use crate::event::Events;
 use crate::host::facts::Facts;
 use crate::install::etcd::path::is_other_minor;
@@ -12,10 +13,9 @@ use crate::install::kubernetes;
 use crate::install::release::Release;
 use crate::jobs::installation::Installation;
 pub use crate::jobs::installation::{InstallationOptions, InstallationOutcome};
-use crate::jobs::site::summary;
-use crate::jobs::{JobError, Kind};
 use crate::language::Language;
 use crate::plan::{self, InstallExtent, OperatorWork, Order, Plan, Stage, Task};
+use crate::site::summary;
 
 /// Installs a cluster, or brings one that runs to what its file says; hosts that are new there join it. Verifies, checks, plans,
 /// asks, runs.

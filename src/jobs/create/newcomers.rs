@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use crate::cluster::{Cluster, Host};
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
 use crate::install::{EtcdState, HostFindings, NodeState};
-use crate::jobs::{JobError, Kind};
 use crate::language::Language;
 use crate::run::Command;
 use crate::say;

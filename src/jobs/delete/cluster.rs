@@ -4,12 +4,13 @@ use std::path::PathBuf;
 
 use super::leaving;
 use crate::cluster::{Cluster, Role};
+use crate::error::JobError;
 use crate::event::Events;
-use crate::jobs::site::{AllowedHosts, ChangeOptions, Claim, Site};
-use crate::jobs::{JobError, files};
+use crate::files;
 use crate::language::Language;
 use crate::plan;
 use crate::run::{Command, RunSummary};
+use crate::site::{AllowedHosts, ChangeOptions, Claim, Site};
 
 const COMMAND: Command = Command::DeleteCluster;
 

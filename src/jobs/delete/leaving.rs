@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use crate::cluster::{Cluster, Host};
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
 use crate::host::Script;
 use crate::host::facts::Facts;
@@ -12,9 +13,8 @@ use crate::install::concern::ConcernHosts;
 use crate::install::drain::{self, PodOnNode};
 use crate::install::etcd::membership;
 use crate::install::{concerns, folders};
-use crate::jobs::site::Hosts;
-use crate::jobs::{JobError, Kind};
 use crate::plan::leave::{EtcdView, LeaveRefusal};
+use crate::site::Hosts;
 
 /// How long a host may take for a question: members that are down are waited for.
 const PATIENCE: Duration = Duration::from_secs(60);

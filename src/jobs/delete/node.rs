@@ -5,15 +5,16 @@ use std::time::Duration;
 
 use super::leaving;
 use crate::cluster::Cluster;
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
+use crate::files;
 use crate::install::kubernetes;
 use crate::install::os::firewall::HostFirewall;
-use crate::jobs::site::{ChangeOptions, Claim, Connected, Site, live};
-use crate::jobs::{JobError, Kind, files};
 use crate::language::{Language, message};
 use crate::plan::{self, leave, leave::Leaving};
 use crate::run::{Command, RunSummary};
 use crate::say;
+use crate::site::{ChangeOptions, Claim, Connected, Site, live};
 
 /// What the command was asked to do.
 pub struct DeleteNodeOptions {

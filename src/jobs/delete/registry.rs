@@ -4,12 +4,13 @@ use std::path::PathBuf;
 
 use super::leaving;
 use crate::cluster::Cluster;
+use crate::error::{JobError, Kind};
 use crate::event::Events;
-use crate::jobs::site::{ChangeOptions, Claim, Site};
-use crate::jobs::{JobError, Kind, files};
+use crate::files;
 use crate::language::Language;
 use crate::plan;
 use crate::run::{Command, RunSummary};
+use crate::site::{ChangeOptions, Claim, Site};
 
 const COMMAND: Command = Command::DeleteRegistry;
 

@@ -5,8 +5,8 @@ use crate::event::{Event, Events};
 use crate::install::release::{HelmHome, Tools};
 use crate::jobs::app::list;
 use crate::jobs::app::reached::Api;
-use crate::jobs::site::Hosts;
 use crate::kube::volumes::{LocalVolume, local_volumes};
+use crate::site::Hosts;
 
 /// Names the volumes that only this node has, and how applications get their data back. `rest`: the cluster without the node.
 pub async fn warn_about_volumes(rest: &Cluster, hosts: &Hosts, node: &str, events: &Events) {

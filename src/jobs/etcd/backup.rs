@@ -15,13 +15,13 @@ use super::snapshot::{SnapshotNote, beside};
 use super::status::look;
 use crate::cluster::{Cluster, Role};
 use crate::disk::{self, FileAccess};
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
 use crate::host::{Machine, MachineError, Script};
 use crate::install::etcd::{self, EtcdStatus, MemberStatus, SnapshotName, Taken};
-use crate::jobs::site::{ConnectOptions, Connected, Site, hosts_claim, store};
-use crate::jobs::{JobError, Kind};
 use crate::plan;
 use crate::run::Command;
+use crate::site::{ConnectOptions, Connected, Site, hosts_claim, store};
 
 /// How long a host may take to read its snapshot twice.
 const SLOWEST: Duration = Duration::from_secs(1800);

@@ -7,8 +7,9 @@ pub mod status;
 
 pub(super) use status::look;
 
-use super::{JobError, Kind, files};
 use crate::cluster::{Cluster, EtcdKind};
+use crate::error::{JobError, Kind};
+use crate::files;
 
 /// Loads a cluster file whose etcd is kk's own.
 fn cluster_with_etcd(path: &std::path::Path) -> Result<Cluster, JobError> {

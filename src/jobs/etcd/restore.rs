@@ -13,15 +13,15 @@ use super::snapshot::{self, WholeSnapshot};
 use super::status::look;
 use crate::cluster::{Cluster, Role};
 use crate::disk::{self, DocumentKind};
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
 use crate::host::part::BundleFile;
 use crate::install::etcd::{EtcdStatus, Restore, stamp};
-use crate::jobs::site::{ChangeOptions, Claim, Site, Supplies, store};
-use crate::jobs::{JobError, Kind};
 use crate::language::Language;
 use crate::plan;
 use crate::quantity::bytes;
 use crate::run::{Command, RunSummary};
+use crate::site::{ChangeOptions, Claim, Site, Supplies, store};
 
 /// What the command was asked to do.
 pub struct EtcdRestoreOptions {

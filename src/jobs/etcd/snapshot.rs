@@ -10,8 +10,8 @@ use time::format_description::well_known::Rfc3339;
 use crate::cluster::Cluster;
 use crate::digest::{Digest, Hasher};
 use crate::disk::{self, DocumentKind};
+use crate::error::{JobError, Kind};
 use crate::install::etcd::{MemberStatus, Taken};
-use crate::jobs::{JobError, Kind};
 
 /// What stands beside a snapshot, as `<snapshot>.json`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -8,10 +8,10 @@ use futures::future::join_all;
 
 use super::cluster_with_etcd;
 use crate::cluster::{Cluster, Role};
+use crate::error::{JobError, Kind};
 use crate::host::{Machine, MachineError, Script};
 use crate::install::etcd::{self, EtcdStatus, Situation};
-use crate::jobs::site::{ConnectOptions, Hosts, Site, reason};
-use crate::jobs::{JobError, Kind};
+use crate::site::{ConnectOptions, Hosts, Site, reason};
 
 /// Four questions of etcdctl's, six seconds each, and what goes before.
 const PATIENCE: Duration = Duration::from_secs(60);

@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use super::Installation;
 use crate::cluster::{Cluster, Host};
+use crate::error::{JobError, Kind};
 use crate::host::Script;
 use crate::install::EtcdState;
 use crate::install::etcd::membership::{self, EtcdMember};
-use crate::jobs::{JobError, Kind};
 
 /// How long a member may take to tell of the others.
 const PATIENCE: Duration = Duration::from_secs(30);

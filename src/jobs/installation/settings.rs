@@ -2,12 +2,12 @@
 
 use super::Installation;
 use crate::cluster::{Cluster, Host};
+use crate::error::{JobError, Kind};
 use crate::install::kubernetes::running_settings::LiveCluster;
 use crate::install::refused::refused;
-use crate::jobs::site::{ChangeOptions, live};
-use crate::jobs::{JobError, Kind};
 use crate::plan::Plan;
 use crate::run::RunSummary;
+use crate::site::{ChangeOptions, live};
 
 impl Installation {
     /// Asks the cluster for its settings, where it runs already.

@@ -5,13 +5,13 @@ use std::time::Duration;
 use futures::future::join_all;
 
 use crate::cluster::{Cluster, Host, Role};
+use crate::error::{JobError, Kind};
 use crate::host::Script;
 use crate::host::facts::Facts;
 use crate::install::certs::on_hosts::{CertificatePath, KUBELET};
 use crate::install::certs::{look_script, parse_look};
 use crate::install::{concerns, etcd};
-use crate::jobs::site::Connected;
-use crate::jobs::{JobError, Kind};
+use crate::site::Connected;
 
 const LIMIT: Duration = Duration::from_secs(60);
 

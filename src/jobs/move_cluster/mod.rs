@@ -12,14 +12,11 @@ use time::OffsetDateTime;
 
 use super::bundle::supplies::without_bundle;
 use super::installation::{no_plan, refuse_fixed};
-use super::site::{
-    ChangeOptions, Claim, ConnectOptions, Connected, Intent, NewKeys, Site, facts, leases, live, summary,
-    supplied_certificates,
-};
-use super::{JobError, Kind, files};
 use crate::bundle::Inventory;
 use crate::cluster::Cluster;
+use crate::error::{JobError, Kind};
 use crate::event::Events;
+use crate::files;
 use crate::host::Script;
 use crate::install::certs::Renew;
 use crate::install::etcd::moved::{self, EtcdMove};
@@ -28,6 +25,10 @@ use crate::install::{EtcdState, HostFindings, NodeState, kubernetes};
 use crate::language::Language;
 use crate::plan::{self, Order, Plan, Preview, Stage, Task};
 use crate::run::{Command, RunSummary};
+use crate::site::{
+    ChangeOptions, Claim, ConnectOptions, Connected, Intent, NewKeys, Site, facts, leases, live, summary,
+    supplied_certificates,
+};
 
 const COMMAND: Command = Command::Move;
 /// How long a host may take to read the data of its etcd.

@@ -10,12 +10,12 @@ use secrecy::{ExposeSecret, SecretString};
 use serde_json::{Map, Value};
 
 use crate::cluster::{Addon, Cluster, Implied};
+use crate::error::{JobError, Kind};
 use crate::host::Script;
 use crate::install::addons;
 use crate::install::release::{self, HelmHome, Release, Tools};
-use crate::jobs::site::Connected;
-use crate::jobs::{JobError, Kind};
 use crate::preset;
+use crate::site::Connected;
 
 const LIMIT: Duration = Duration::from_secs(60);
 

@@ -5,11 +5,12 @@ mod programs;
 
 use std::path::{Path, PathBuf};
 
-use super::site::Site;
-use super::{JobError, Kind, files};
 use crate::apiserver::{ApiAccess, KubeconfigError};
 use crate::cluster::Cluster;
+use crate::error::{JobError, Kind};
+use crate::files;
 use crate::install::release::Tools;
+use crate::site::Site;
 pub use programs::ClientPrograms;
 
 /// Which cluster a command is about.

@@ -7,9 +7,10 @@ use crate::bundle::inventory::Component;
 use crate::bundle::{Bundle, Verified};
 use crate::chart::helm;
 use crate::disk::{self, DocumentKind, FileAccess};
+use crate::error::{JobError, Kind};
 use crate::host::local::own_arch;
-use crate::jobs::site::Site;
-use crate::jobs::{JobError, Kind, plugin};
+use crate::jobs::plugin;
+use crate::site::Site;
 
 /// The largest program that is kept, in bytes.
 const LARGEST: u64 = 512 << 20;

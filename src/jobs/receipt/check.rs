@@ -5,9 +5,10 @@ use std::path::PathBuf;
 use serde::Serialize;
 
 use crate::digest::Digest;
+use crate::error::{JobError, Kind};
 use crate::fetch::{Cache, exports};
+use crate::jobs::key;
 use crate::jobs::receipt::read;
-use crate::jobs::{JobError, Kind, key};
 use crate::trust::Namespace;
 use crate::trust::receipt::{DeliveryState, JournalHead};
 

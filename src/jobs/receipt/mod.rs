@@ -7,13 +7,14 @@ use std::path::{Path, PathBuf};
 use serde::Serialize;
 
 use super::app::reached::Seen;
+use super::key as keys;
 use super::other_cluster::WhichCluster;
 use super::password::Passphrase;
-use super::site::{ConnectOptions, Delivery, RECEIPT_KEY, Site};
-use super::{JobError, Kind, key as keys};
 use crate::cluster::Cluster;
 use crate::disk::{self, DocumentKind};
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
+use crate::site::{ConnectOptions, Delivery, RECEIPT_KEY, Site};
 use crate::trust::SigningKey;
 use crate::trust::receipt::{self, JournalHead, NoteError, ReceiptError, SignedReceipt};
 

@@ -6,12 +6,13 @@ use time::OffsetDateTime;
 
 use super::check::address;
 use crate::cluster::{Cluster, Host};
+use crate::error::{JobError, Kind};
 use crate::event::Events;
-use crate::jobs::site::{ChangeOptions, Claim, Site};
-use crate::jobs::{JobError, Kind, files};
+use crate::files;
 use crate::language::Language;
 use crate::plan;
 use crate::run::{Command, RunSummary};
+use crate::site::{ChangeOptions, Claim, Site};
 
 /// Where the copy goes to, or comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -9,11 +9,12 @@ use super::tasks::network;
 use crate::bundle::inventory::Inventory;
 use crate::cluster::Cluster;
 use crate::digest::Digest;
+use crate::error::{JobError, Kind};
+use crate::files;
 use crate::image::image_flaws::{Flaw, FlawSearch};
 use crate::image::{ImagePush, RegistryClient};
 use crate::install::registry::{self, Instance, RegistryAddress};
-use crate::jobs::site::{ConnectOptions, Hosts, Site};
-use crate::jobs::{JobError, Kind, files};
+use crate::site::{ConnectOptions, Hosts, Site};
 
 /// What the command was asked to do.
 pub struct RegistryCheckOptions {

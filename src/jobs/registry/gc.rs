@@ -7,17 +7,18 @@ use super::reach::open_tunnel;
 use super::tasks::network;
 use super::unneeded::{self, Candidates};
 use crate::cluster::Cluster;
+use crate::error::{JobError, Kind};
 use crate::event::Events;
+use crate::files;
 use crate::host::Script;
 use crate::image::RegistryClient;
 use crate::install::needed;
 use crate::install::registry::{self, Instance};
 use crate::jobs::bundle::supplies::without_bundle;
-use crate::jobs::site::{ChangeOptions, Claim, Connected, Site};
-use crate::jobs::{JobError, Kind, files};
 use crate::plan;
 use crate::plan::registry::Cleaning;
 use crate::run::{Command, RunSummary};
+use crate::site::{ChangeOptions, Claim, Connected, Site};
 
 const COMMAND: Command = Command::RegistryGc;
 

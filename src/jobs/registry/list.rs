@@ -10,10 +10,11 @@ use super::check::address;
 use super::reach::open_tunnel;
 use super::tasks::network;
 use crate::cluster::Cluster;
+use crate::error::JobError;
+use crate::files;
 use crate::image::RegistryClient;
 use crate::install::registry;
-use crate::jobs::site::{ConnectOptions, Site};
-use crate::jobs::{JobError, files};
+use crate::site::{ConnectOptions, Site};
 
 /// Repositories that are asked for their tags at once.
 const AT_ONCE: usize = 16;

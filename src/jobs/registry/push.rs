@@ -20,11 +20,11 @@ use crate::image::push::{ImagePush, ImageSource, Pusher, not_carried};
 use crate::image::registry::RegistryAccess;
 use crate::install::registry::PlacedImage;
 use crate::jobs::bundle::delta_content;
-use crate::jobs::site::Hosts;
 use crate::oci::Image;
 use crate::plan::{OperatorFinding, OperatorWork, Plan, PushImages, Task, TaskPlace};
 use crate::quantity;
 use crate::run::{RegistryFunction, RegistryWork};
+use crate::site::Hosts;
 
 /// Questions to a registry at once.
 const SEARCHES_AT_ONCE: usize = 16;

@@ -2,14 +2,14 @@
 
 use std::error::Error;
 
+use crate::error::{JobError, Kind};
 use crate::host::relay::{RelaySocket, RelaySocketError};
 use crate::image::RegistryError;
 use crate::image::client::RegistryClient;
 use crate::image::registry::RegistryAccess;
 use crate::jobs::artifact::images::push;
-use crate::jobs::site::Hosts;
-use crate::jobs::{JobError, Kind};
 use crate::plan::{OperatorWork, Plan, Task};
+use crate::site::Hosts;
 
 /// What goes wrong on the way, or there.
 pub type TunnelFailure = Box<dyn Error + Send + Sync>;

@@ -9,17 +9,18 @@ use super::check::{FaultyImage, FlawCheck, RegistryFlaws, address};
 use crate::bundle::inventory::Inventory;
 use crate::cluster::Cluster;
 use crate::digest::Digest;
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
+use crate::files;
 use crate::image::image_flaws::FlawKind;
 use crate::install::registry::{self, Instance, PlacedImage};
 use crate::jobs::bundle::acceptance::Demand;
 use crate::jobs::bundle::open_bundle::{self, Proof};
 use crate::jobs::bundle::supplies::supplies;
-use crate::jobs::site::{ChangeOptions, Claim, ConnectOptions, Intent, Site};
-use crate::jobs::{JobError, Kind, files};
 use crate::plan::registry::Repair;
 use crate::plan::{self, PushImages};
 use crate::run::Command;
+use crate::site::{ChangeOptions, Claim, ConnectOptions, Intent, Site};
 
 /// What the command was asked to do.
 pub struct RegistryRepairOptions {

@@ -6,10 +6,11 @@ use std::time::Duration;
 use serde::Serialize;
 
 use super::check::{FlawCheck, address, installed};
+use crate::error::{JobError, Kind};
+use crate::files;
 use crate::host::Script;
 use crate::install::registry;
-use crate::jobs::site::{ConnectOptions, Hosts, Site};
-use crate::jobs::{JobError, Kind, files};
+use crate::site::{ConnectOptions, Hosts, Site};
 
 const PATIENCE: Duration = Duration::from_secs(30);
 

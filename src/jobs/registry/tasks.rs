@@ -3,13 +3,13 @@
 use futures::future::BoxFuture;
 
 use super::reach::{TunnelFailure, open_tunnel};
+use crate::error::{JobError, Kind};
 use crate::image::client::RegistryClient;
 use crate::image::error::RegistryError;
 use crate::image::harbor::HarborClient;
-use crate::jobs::site::Hosts;
-use crate::jobs::{JobError, Kind};
 use crate::plan::{ManageRegistry, RegistryTask};
 use crate::run::{RegistryFunction, RegistryWork};
+use crate::site::Hosts;
 
 /// For runs that have no bundle: they can push nothing.
 pub fn function(hosts: Hosts) -> RegistryFunction {

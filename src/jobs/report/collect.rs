@@ -7,15 +7,16 @@ use time::OffsetDateTime;
 
 use super::model::{ReportSources, ReportedReceipt};
 use crate::cluster::Cluster;
+use crate::error::JobError;
 use crate::event::Events;
 use crate::host::{Facts, Script};
 use crate::install::node_info::{self, NodeVersions};
-use crate::jobs::site::{ConnectOptions, Delivery, Hosts, Site, leases};
-use crate::jobs::{JobError, status, support_bundle};
+use crate::jobs::{status, support_bundle};
 use crate::plan::expiry::Expiry;
 use crate::plan::status::ClusterStatus;
 use crate::redact::Redactor;
 use crate::run::{history, who};
+use crate::site::{ConnectOptions, Delivery, Hosts, Site, leases};
 use crate::trust::receipt::DeliveryState;
 
 /// How long a control plane may take to list its nodes.

@@ -12,14 +12,16 @@ use time::OffsetDateTime;
 use time::macros::format_description;
 
 use super::artifact::sign::Signing;
-use super::site::{ConnectOptions, Site};
-use super::{JobError, Kind, files, key, status};
+use super::{key, status};
 use crate::cluster::{Cluster, Language};
 use crate::disk::FileAccess;
+use crate::error::{JobError, Kind};
 use crate::event::Events;
+use crate::files;
 use crate::install::report::PAGE;
 use crate::plan::status::ClusterStatus;
 use crate::quantity;
+use crate::site::{ConnectOptions, Site};
 use crate::trust::{Namespace, SigningKey};
 use model::AcceptanceReport;
 pub(super) use page::texts;

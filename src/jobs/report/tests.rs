@@ -11,12 +11,12 @@ use crate::digest::Digest;
 use crate::host::Facts;
 use crate::host::facts::Os;
 use crate::install::node_info::NodeVersions;
-use crate::jobs::site::Delivery;
 use crate::plan::expiry::{CertificateRow, CertificateUse, CertificateValidity, Expiry};
 use crate::plan::status::{ClusterStatus, ConcernStatus, StatusLine};
 use crate::plan::tests::{cluster, inventory};
 use crate::quantity;
 use crate::run::history::{PastRun, RunEnd};
+use crate::site::Delivery;
 use crate::trust::SigningKey;
 use crate::trust::receipt::DeliveryState;
 

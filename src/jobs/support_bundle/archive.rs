@@ -15,7 +15,7 @@ use tokio::task::JoinHandle;
 
 use crate::digest::Digest;
 use crate::disk::{self, FileAccess};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::redact::Redactor;
 use crate::trust::support;
 use crate::trust::{Namespace, SigningKey};
@@ -163,7 +163,7 @@ mod tests {
         let mut text = String::new();
         entry.read_to_string(&mut text).unwrap();
         assert_eq!(text, "x ********\n");
-        let opened = crate::sites::support::open(&path).unwrap();
+        let opened = crate::fleet::support::open(&path).unwrap();
         assert!(opened.signer.is(&public) && opened.receipts.is_empty());
     }
 }

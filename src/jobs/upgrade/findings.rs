@@ -8,16 +8,17 @@ use time::OffsetDateTime;
 
 use crate::bundle::Inventory;
 use crate::cluster::{Cluster, Role};
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
 use crate::host::{Facts, Script};
 use crate::install::etcd::path::{NoPath, through};
 use crate::install::upgrade_facts::{self, UpgradeFacts};
 use crate::install::{HostFindings, NodeState};
 use crate::jobs::installation::Installation;
-use crate::jobs::site::{Connected, Hosts};
-use crate::jobs::{JobError, Kind, certs, etcd};
+use crate::jobs::{certs, etcd};
 use crate::plan::expiry::{self, CertificateValidity};
 use crate::plan::upgrade::{self, IgnorableCheck, KubernetesRelease, RunningVersions, UpgradeObstacle, findings};
+use crate::site::{Connected, Hosts};
 
 /// How long a host may take to answer: two questions to an API server, twenty seconds each, and what goes before.
 const PATIENCE: Duration = Duration::from_secs(90);

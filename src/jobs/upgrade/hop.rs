@@ -4,15 +4,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{findings, texts};
 use crate::cluster::{Cluster, EtcdKind};
+use crate::error::{JobError, Kind};
 use crate::event::Event;
 use crate::install::upgrade_facts::UpgradeFacts;
 use crate::jobs::bundle::supplies::supplies;
 use crate::jobs::etcd::backup;
 use crate::jobs::installation::Installation;
-use crate::jobs::site::{Connected, PendingRun};
-use crate::jobs::{JobError, Kind};
 use crate::plan::{Plan, upgrade};
 use crate::run::{Command, SkipPolicy};
+use crate::site::{Connected, PendingRun};
 
 /// The two plans of a hop.
 pub(super) struct HopPlans {

@@ -10,14 +10,14 @@ use std::time::Duration;
 
 use super::installation::{self, Installation, OpenedInstallation};
 use super::registry::reach;
-use super::site::{AllowedHosts, Connected, FailedHosts};
-use super::{JobError, Kind};
 use crate::cluster::Cluster;
+use crate::error::{JobError, Kind};
 use crate::event::Events;
 use crate::install::{Inputs, release as addons};
 use crate::plan::upgrade::{self, IgnorableCheck, KubernetesRelease, UpgradeHop};
 use crate::plan::{self, InstallExtent, Plan, Preview};
 use crate::run::Command;
+use crate::site::{AllowedHosts, Connected, FailedHosts};
 use crate::trust::receipt::DeliveryState;
 use findings::UpgradeFindings;
 use hop::{HopPlans, RunningHop};

@@ -3,9 +3,9 @@
 use serde::Serialize;
 
 use crate::catalog::Catalog;
+use crate::error::{JobError, Kind};
 use crate::event::Events;
 use crate::jobs::create::manifest::{self, CreateManifestOptions};
-use crate::jobs::{JobError, Kind};
 use crate::plan::upgrade::{self, KubernetesRelease, RunningVersions};
 
 /// What the command was asked to do.

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use super::findings::UpgradeFindings;
 use crate::cluster::Cluster;
 use crate::install::upgrade_facts::UpgradeFacts;
-use crate::jobs::site::{Hosts, Site, summary};
 use crate::language::Language;
 use crate::plan::upgrade::KubernetesRelease;
+use crate::site::{Hosts, Site, summary};
 
 /// What will be done, in full, before a yes.
 pub(super) fn question(cluster: &Cluster, findings: &UpgradeFindings, hops: &[KubernetesRelease]) -> String {

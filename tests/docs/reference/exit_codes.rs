@@ -1,6 +1,6 @@
 //! The exit codes, from the kinds of trouble that jobs know.
 
-use kk::jobs::Kind;
+use kk::error::Kind;
 
 use super::agree;
 

@@ -16,8 +16,8 @@ use crate::application::answers::Answers;
 use crate::application::objects::{ApplicationObjects, ClusterFacts};
 use crate::application::{ApplicationFile, LARGEST_FILE, VersionRecord, binary, variants};
 use crate::disk::{self, DocumentKind};
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
-use crate::jobs::{JobError, Kind};
 use crate::quantity;
 
 /// The most data that Kubernetes stores in a ConfigMap or a Secret, in bytes.

@@ -12,8 +12,8 @@ use super::wanted::WantedContent;
 use crate::bundle::inventory::{self, Blob, Chart, Component, Entry, Inventory, OsPackages};
 use crate::digest::{Digest, Measured};
 use crate::disk;
+use crate::error::{JobError, Kind};
 use crate::fetch::{Cache, Cached};
-use crate::jobs::{JobError, Kind};
 use crate::manifest::{Lock, ManifestFile};
 use crate::packages::{self, PackageSet, PackagesError};
 

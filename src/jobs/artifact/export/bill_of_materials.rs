@@ -6,9 +6,9 @@ use std::path::PathBuf;
 use super::assemble::Assembled;
 use super::interrupt::Interrupt;
 use crate::digest::Digest;
+use crate::error::{JobError, Kind};
 use crate::event::Events;
 use crate::fetch::Cache;
-use crate::jobs::{JobError, Kind};
 use crate::sbom::{self, Depth, MissingContent, Scanner};
 
 /// Adds the bill of materials of what was assembled and sorted; nothing where none is wanted.

@@ -7,10 +7,10 @@ use std::path::{Path, PathBuf};
 use crate::bundle::{ExpectedContent, Inventory, inventory};
 use crate::digest::{Digest, Measured};
 use crate::disk::{self, DocumentKind};
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
 use crate::fetch::{Cached, exports};
 use crate::jobs::bundle::open_bundle;
-use crate::jobs::{JobError, Kind};
 use crate::quantity;
 use crate::trust::receipt;
 

@@ -14,7 +14,7 @@ use crate::bundle::inventory_check::path_trouble;
 use crate::chart::{ChartContents, folder};
 use crate::digest::Digest;
 use crate::disk::{self, DocumentKind};
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::manifest::lock::ChecksumSource;
 use crate::oci::Reference;
 use crate::preset::{self, Preset, PresetChart};

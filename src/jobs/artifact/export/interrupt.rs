@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use tokio::sync::Notify;
 
-use crate::jobs::{JobError, Kind};
+use crate::error::{JobError, Kind};
 
 /// Becomes set when the user interrupts the command.
 #[derive(Clone)]

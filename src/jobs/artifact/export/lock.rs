@@ -9,8 +9,8 @@ use serde::Serialize;
 
 use super::prepare::{ExportInputs, PreparedExport};
 use crate::disk::{self, DocumentKind, FileAccess};
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
-use crate::jobs::{JobError, Kind};
 use crate::manifest::Lock;
 use crate::manifest::lock::LockedImage;
 use crate::printable;

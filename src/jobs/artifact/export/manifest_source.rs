@@ -4,7 +4,8 @@ use std::path::{Path, PathBuf};
 
 use crate::application::{self, ApplicationFile};
 use crate::disk::{self, DocumentKind};
-use crate::jobs::{JobError, Kind, files};
+use crate::error::{JobError, Kind};
+use crate::files;
 use crate::manifest::{self, ManifestFile};
 use crate::preset::{self, Preset};
 use crate::yaml::{self, LoadError};

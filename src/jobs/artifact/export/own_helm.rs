@@ -7,9 +7,9 @@ use super::prepare::{ExportInputs, PreparedExport};
 use super::wanted::WantedComponent;
 use super::wanted::WantedContent;
 use crate::bundle::Inventory;
+use crate::error::JobError;
 use crate::event::silent;
 use crate::host::local::own_arch;
-use crate::jobs::JobError;
 use crate::jobs::addon::chart_images::Programs;
 use crate::manifest::lock::ChecksumSource;
 

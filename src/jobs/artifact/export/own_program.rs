@@ -14,9 +14,9 @@ use crate::bundle::inventory::Entry;
 use crate::catalog::{Catalog, Location};
 use crate::digest::Digest;
 use crate::disk;
+use crate::error::{JobError, Kind};
 use crate::fetch::Cached;
 use crate::host::local::own_arch;
-use crate::jobs::{JobError, Kind};
 use crate::oci::{Image, ImagePlatform};
 
 /// Its name among the components.

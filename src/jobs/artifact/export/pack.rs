@@ -13,9 +13,9 @@ use crate::bundle::write::{ContentSupply, InPlace, WriteWatcher, write_supplied}
 use crate::bundle::{self, ArchiveFormat, Member, WriteError, WrittenBundle, layout};
 use crate::digest::Digest;
 use crate::disk;
+use crate::error::{JobError, Kind};
 use crate::event::Events;
 use crate::fetch::{Cached, StoredFormat, UnfinishedBundle, staging};
-use crate::jobs::{JobError, Kind};
 
 /// Bytes before the content of an entry.
 const HEADER: u64 = 512;

@@ -9,8 +9,8 @@ use super::manifest_source::ManifestSource;
 use super::prepare::{ExportInputs, PreparedExport, read_catalog};
 use super::{own_program, wanted};
 use crate::catalog::Catalog;
+use crate::error::{JobError, Kind};
 use crate::event::Events;
-use crate::jobs::{JobError, Kind};
 use crate::manifest::{ManifestFile, ManifestImage};
 use crate::preset;
 

@@ -18,10 +18,11 @@ use super::{ExportOptions, lock, network};
 use crate::bundle::ArchiveFormat;
 use crate::catalog::Catalog;
 use crate::disk::{self, DocumentKind};
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events, phase};
 use crate::fetch::mirror::MirrorRules;
 use crate::fetch::{Cache, DownloadClient, Retry, staging};
-use crate::jobs::{JobError, Kind, files};
+use crate::files;
 use crate::manifest::Lock;
 
 /// What a job on the connected side is told.

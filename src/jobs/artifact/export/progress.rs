@@ -9,8 +9,8 @@ use super::bill_of_materials;
 use super::fetch::{FetchItem, items};
 use super::prepare::PreparedExport;
 use super::resolve::Resolution;
+use crate::error::JobError;
 use crate::event::{Event, Events, Sink, silent};
-use crate::jobs::JobError;
 use crate::sbom::coverage::may_have_packages;
 use crate::sbom::scan::is_kept;
 

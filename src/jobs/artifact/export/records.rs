@@ -7,12 +7,12 @@ use super::assemble::Assembled;
 use super::interrupt::Interrupt;
 use super::{bill_of_materials, manifest_source};
 use crate::digest::Digest;
+use crate::error::JobError;
 use crate::event::{Event, Events};
-use crate::jobs::JobError;
-use crate::jobs::sites::{keep, now};
+use crate::fleet::records::layers;
+use crate::fleet::{Records, ReleaseRecord};
+use crate::jobs::fleet::{keep, now};
 use crate::sbom::{self, MissingContent, Scanner, Scans};
-use crate::sites::records::layers;
-use crate::sites::{Records, ReleaseRecord};
 
 /// The packages of a release, and what is known of its layers for the first time.
 pub(super) struct Packages {

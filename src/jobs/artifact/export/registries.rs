@@ -5,12 +5,13 @@ use std::path::Path;
 use std::sync::Mutex;
 
 use crate::cluster::RegistryAuth;
+use crate::error::{JobError, Kind};
 use crate::event::Events;
 use crate::fetch::mirror::MirrorRules;
+use crate::files::registry_tls;
 use crate::image::tls::RegistryTls;
 use crate::image::{AllowedHost, Egress, RegistryAccess, RegistryClient, RegistryError};
 use crate::jobs::artifact::logins::Logins;
-use crate::jobs::{JobError, Kind, registry_tls};
 use crate::manifest::ManifestFile;
 use crate::oci::Reference;
 

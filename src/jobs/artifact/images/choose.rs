@@ -1,7 +1,7 @@
 //! Which images of a bundle are meant.
 
 use crate::bundle::Inventory;
-use crate::jobs::{JobError, Kind};
+use crate::error::{JobError, Kind};
 use crate::oci::{Image, Reference, reference};
 
 /// The images that any of these patterns names, in the inventory's order; all where there is no pattern.

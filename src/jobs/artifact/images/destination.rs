@@ -6,14 +6,16 @@ use std::path::{Path, PathBuf};
 use super::target::Naming;
 use crate::cluster::Cluster;
 use crate::disk::{self, DocumentKind};
+use crate::error::{JobError, Kind};
 use crate::event::Events;
+use crate::files;
 use crate::image::{AllowedHost, Egress, RegistryAccess, harbor};
 use crate::install::registry;
 use crate::jobs::artifact::logins::Logins;
-use crate::jobs::site::Site;
-use crate::jobs::{JobError, Kind, files, password};
+use crate::jobs::password;
 use crate::oci::RegistryPath;
 use crate::printable;
+use crate::site::Site;
 
 /// Where to push to.
 #[derive(Clone, Debug)]

@@ -13,10 +13,11 @@ use super::choose::choose;
 use crate::bundle::{Bundle, Verified};
 use crate::digest::Digest;
 use crate::disk::{self, FileAccess};
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
+use crate::files;
 use crate::image::manifest::{self, DocumentContent, LARGEST_DOCUMENT};
 use crate::jobs::bundle::open_bundle;
-use crate::jobs::{JobError, Kind, files};
 use crate::oci::{Image, Platform, Reference, platform};
 
 /// What the command was asked to do.

@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use super::choose::choose;
 use crate::digest::Digest;
-use crate::jobs::JobError;
+use crate::error::JobError;
 use crate::jobs::artifact::inspect;
 use crate::oci::Artifact;
 

@@ -10,7 +10,9 @@ use serde::Serialize;
 use super::choose::choose;
 pub use super::destination::{Destination, NamedRegistry};
 use crate::bundle::{Bundle, Verified};
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
+use crate::files;
 use crate::image::RegistryError;
 use crate::image::error::{CertificateProblem, few};
 use crate::image::harbor::HarborClient;
@@ -19,7 +21,6 @@ use crate::jobs::bundle::open_bundle;
 pub use crate::jobs::registry::push::{PartialImage, WHOLE};
 use crate::jobs::registry::push::{Push, partial};
 use crate::jobs::registry::reach::TunnelFailure;
-use crate::jobs::{JobError, Kind, files};
 use crate::plan::PushImages;
 use crate::printable;
 

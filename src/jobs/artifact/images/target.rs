@@ -1,8 +1,8 @@
 //! Under which name an image is in the registry that it is pushed to.
 
 use crate::cluster::Registry;
+use crate::error::{JobError, Kind};
 use crate::install::registry::{self, NameClash, PlacedImage};
-use crate::jobs::{JobError, Kind};
 use crate::oci::{Image, Reference, RegistryPath};
 
 /// How names are made.

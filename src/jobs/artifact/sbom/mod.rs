@@ -14,9 +14,10 @@ use time::OffsetDateTime;
 use crate::bundle::{Bundle, Verified};
 use crate::digest::Digest;
 use crate::disk::FileAccess;
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
+use crate::files;
 use crate::jobs::bundle::open_bundle;
-use crate::jobs::{JobError, Kind, files};
 use crate::language::Language;
 use crate::sbom::{self, Depth, MissingContent, Scanner};
 

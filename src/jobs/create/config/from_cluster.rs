@@ -9,7 +9,7 @@ use super::from_kubekey::{self, is_of_kubekey};
 use crate::apiserver::objects::{ConfigMap, NamedObject, Node};
 use crate::apiserver::{ApiAccess, ApiClient, ApiError};
 use crate::cluster;
-use crate::jobs::{JobError, Kind};
+use crate::error::{JobError, Kind};
 use crate::language::Language;
 
 /// Who of a network plugin's pods runs on every node, and the plugin as a cluster file calls it.

@@ -8,7 +8,8 @@ use std::path::Path;
 
 use crate::cluster::{self, names};
 use crate::disk::{self, FileAccess};
-use crate::jobs::{JobError, Kind, files};
+use crate::error::{JobError, Kind};
+use crate::files;
 
 pub use from_cluster::text as from_cluster;
 pub use from_kubekey::is_of_kubekey;

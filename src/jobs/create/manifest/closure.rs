@@ -3,8 +3,8 @@
 use super::draft::ManifestDraft;
 use super::{CreateManifestOptions, OWN_VERSION};
 use crate::catalog::{Catalog, CatalogChoice};
+use crate::error::{JobError, Kind};
 use crate::install::etcd::path;
-use crate::jobs::{JobError, Kind};
 
 /// What runs on hosts whatever is chosen.
 const COMPONENTS: [&str; 5] = ["helm", "cni", "etcd", "runc", "crictl"];

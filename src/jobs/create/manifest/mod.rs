@@ -9,9 +9,9 @@ use std::path::PathBuf;
 
 use super::config::{check_name, check_version};
 use crate::catalog::Catalog;
+use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
 use crate::install::kubernetes::OLDEST;
-use crate::jobs::{JobError, Kind};
 use crate::preset;
 pub(in crate::jobs) use draft::ManifestDraft;
 

@@ -6,8 +6,8 @@ use serde::Serialize;
 
 use crate::bundle::Inventory;
 use crate::digest::Digest;
-use crate::jobs::site::Delivery;
 use crate::quantity;
+use crate::site::Delivery;
 use crate::trust::receipt;
 
 /// What was delivered.

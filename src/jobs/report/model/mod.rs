@@ -15,12 +15,12 @@ use crate::cluster::Cluster;
 use crate::digest::Digest;
 use crate::host::Facts;
 use crate::install::node_info::NodeVersions;
-use crate::jobs::site::Delivery;
 use crate::plan::expiry::Expiry;
 use crate::plan::status::ClusterStatus;
 use crate::plan::status::UnknownCheck;
 use crate::quantity;
 use crate::run::history::PastRun;
+use crate::site::Delivery;
 
 pub use certificates::ReportedCertificate;
 pub use checks::{CheckResult, ConcernChecks};

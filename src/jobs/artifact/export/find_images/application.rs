@@ -10,8 +10,8 @@ use crate::application::{AppChart, ApplicationFile};
 use crate::chart::documents;
 use crate::chart::images::{FoundImages, in_yaml};
 use crate::disk::{self, DocumentKind};
+use crate::error::{JobError, Kind};
 use crate::jobs::addon::chart_images::{Rendered, Renderer};
-use crate::jobs::{JobError, Kind};
 
 /// Adds what the charts name to the renderer's findings. `directory` is that of the Application.
 pub(super) async fn search(

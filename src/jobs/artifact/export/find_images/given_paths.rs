@@ -8,7 +8,7 @@ use crate::chart::archive::ChartContents;
 use crate::chart::{ChartError, NamedImage, documents, folder, images};
 use crate::cluster::validate::API_VERSION;
 use crate::disk::{self, DocumentKind};
-use crate::jobs::{JobError, Kind};
+use crate::error::{JobError, Kind};
 
 /// Directories in directories, at most.
 const DEEPEST: usize = 32;

@@ -8,9 +8,9 @@ use super::super::network;
 use crate::chart::archive::same_version;
 use crate::chart::repository::{self, LARGEST_INDEX};
 use crate::cluster::{AddonChart, Cluster};
+use crate::error::{JobError, Kind};
 use crate::fetch::mirror::MirrorRules;
 use crate::fetch::{DownloadClient, Retry};
-use crate::jobs::{JobError, Kind};
 use crate::manifest::insert::EntryGroup;
 
 /// A chart that the manifest lacks.

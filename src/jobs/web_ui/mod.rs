@@ -1,0 +1,58 @@
+//! `kk ui`: a cluster as a page for people at the site, served to this machine's browser or written to a file. Changes nothing on hosts.
+
+mod gather;
+mod manual;
+pub mod model;
+mod next;
+mod page;
+mod serve;
+#[cfg(test)]
+mod tests;
+
+use std::net::SocketAddr;
+use std::path::PathBuf;
+
+use super::status;
+use crate::cluster::Language;
+use crate::disk::FileAccess;
+use crate::error::JobError;
+use crate::event::Events;
+use crate::files;
+use crate::quantity::machine_zone;
+use crate::site::ConnectOptions;
+use model::SitePage;
+#[cfg(test)]
+pub use next::commands;
+
+/// What the command was asked to do.
+#[derive(Clone)]
+pub struct SitePageOptions {
+    pub cluster_file: PathBuf,
+    pub language: Language,
+    pub connect: ConnectOptions,
+}
+
+/// Looks at the cluster once.
+pub async fn look(options: &SitePageOptions, events: &Events) -> Result<SitePage, JobError> {
+    status::checking(events, gather::look(options, events)).await
+}
+
+/// Writes the page to a file.
+pub async fn write(options: &SitePageOptions, path: PathBuf, events: &Events) -> Result<PathBuf, JobError> {
+    let path = files::look_at_output(&path)?.path;
+    let seen = look(options, events).await?;
+    let text = page::page(&seen, options.language, machine_zone(), None)
+        .map_err(|source| JobError::internal("the page cannot be rendered", source))?;
+    files::write_whole(&path, text.as_bytes(), FileAccess::Private)?;
+    Ok(path)
+}
+
+/// Serves the page to browsers on this machine until the process ends. `ready` is told the address.
+pub async fn serve(
+    options: SitePageOptions,
+    port: u16,
+    events: &Events,
+    ready: impl Fn(SocketAddr) -> Result<(), JobError>,
+) -> Result<(), JobError> {
+    serve::serve(options, port, events, ready).await
+}
