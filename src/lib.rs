@@ -32,6 +32,7 @@ pub mod files;
 pub mod fleet;
 pub mod handshake;
 pub mod host;
+pub mod html;
 pub mod http_server;
 pub mod image;
 pub mod install;

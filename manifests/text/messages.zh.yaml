@@ -1,4 +1,5 @@
-# Errors, hints, warnings and findings in Chinese, by the English template that stands in the code.
+# Errors, hints, warnings and findings (messages), and questions and results (texts) in Chinese,
+# by the English template that stands in the code.
 #
 # {} and {name} are the places of values, as `format!` has them. The Chinese text names the same ones, in any order; {} is the first,
 # the second, … as in the English text, and {1} names one of them. {said!} keeps a value as it is, as the output of a binary; other
@@ -3445,6 +3446,12 @@ parts:
 
 # Headings and cells of tables.
 words:
+  "any value": 任意值
+  "boolean": 布尔值
+  "integer": 整数
+  "number": 数字
+  "object": 对象
+  "string": 字符串
   topic: 主题
   title: 标题
   pending: 待触发
@@ -3617,3 +3624,318 @@ words:
   "signed": 签名时间
   "about": 应用
   "journal": 执行记录
+
+texts:
+  # cli/addon
+  "nothing would change": "没有需要改动的内容"
+  # cli/app/config
+  "{path} answers all questions.": "{path} 已回答全部问题。"
+  "{path} has {new} new settings.": "{path} 新增了 {new} 项设置。"
+  # cli/artifact/check_pins
+  "{components} downloads, {images} images and {charts} charts are published. Not checked: {skipped}": "{components} 个下载文件、{images} 个镜像和 {charts} 个 chart 均已发布。未检查：{skipped}"
+  # cli/artifact/export
+  "{path}: {size}, {components} components, {images} images ({blobs} blobs), in {took}\ndigest {digest}": "{path}: {size}，{components} 个组件，{images} 个镜像（{blobs} 个 blob），用时 {took}\ndigest {digest}"
+  # cli/artifact/images
+  "{path}: {size}, {images} images for {platform}": "{path}: {size}，{images} 个 {platform} 镜像"
+  # cli/artifact/import
+  "{name} is in {store}: {written} contents written ({size}), {found} existed, in {took}\ndigest {digest}": "{name} 已导入 {store}：写入 {written} 项内容（{size}），{found} 项已存在，用时 {took}\ndigest {digest}"
+  # cli/artifact/join
+  "{path}: {size} of {parts} parts, in {took}\ndigest {digest}": "{path}: {size}，由 {parts} 个分卷合并，用时 {took}\ndigest {digest}"
+  # cli/artifact/packages
+  "{path}: {packages} packages, {size}\n\nName it in the manifest:": "{path}: {packages} 个软件包，{size}\n\n请写进清单："
+  # cli/artifact/sign
+  "{path} is signed by {signer}": "{path} 已由 {signer} 签名"
+  "\n  endorsed by {by}": "\n  由 {by} 背书"
+  # cli/artifact/split
+  "{parts} of {count} parts, in {took}\ndigest {digest}": "共 {count} 卷，写入 {parts} 卷，用时 {took}\ndigest {digest}"
+  # cli/artifact/store
+  "removed {bundles} bundles and {contents} contents ({size})": "已删除 {bundles} 个制品包和 {contents} 项内容（{size}）"
+  # cli/artifact/verify
+  "{path} is undamaged: {components} components, {images} images ({blobs} blobs)\ndigest {digest}": "{path} 完好：{components} 个组件，{images} 个镜像（{blobs} 个 blob）\ndigest {digest}"
+  "\nsigned by {signer}": "\n签名者 {signer}"
+  "\nsigned; --key checks by whom": "\n已签名；用 --key 校验签名者"
+  " to ": "-"
+  " and ": ", "
+  "; not here: {missing}": "；不在这里的分卷：{missing}"
+  "undamaged: {whole} of {count} parts of {name}{elsewhere}": "{name} 共 {count} 卷，完好的分卷：{whole}{elsewhere}"
+  # cli/cache
+  "would remove {files} files and {unfinished} unfinished downloads, {size}; {kept} would stay": "将删除 {files} 个文件和 {unfinished} 个未完成的下载，共 {size}；保留 {kept}"
+  "removed {files} files and {unfinished} unfinished downloads, {size}; {kept} stay": "已删除 {files} 个文件和 {unfinished} 个未完成的下载，共 {size}；保留 {kept}"
+  "{size} of that becomes free once you delete the exported bundles that hold it": "其中 {size} 还被导出的制品包占用，删除这些制品包后才会释放"
+  # cli/chinese/mistakes
+  "unexpected argument {argument}": "没有参数 {argument}"
+  "unknown command {name}": "没有命令 {name}"
+  "{argument} is required": "缺少参数 {argument}"
+  "{argument} needs a value": "参数 {argument} 需要一个值"
+  "invalid value {value} for {argument}": "参数 {argument} 的值 {value} 无效"
+  "{argument} cannot be used with {other}": "参数 {argument} 不能与 {other} 同时使用"
+  "{argument} cannot be repeated": "参数 {argument} 只能使用一次"
+  "possible values: {values}": "可选值：{values}"
+  "did you mean {close}?": "是不是想写 {close}？"
+  "usage: {usage}": "用法：{usage}"
+  "--help explains the command": "加 --help 查看说明"
+  # cli/key
+  "{private} is the private key: keep it secret, and keep a backup\n{public} is the public key for sites:\n{line}": "{private} 是私钥：请妥善保密，并做好备份\n{public} 是公钥，供现场使用：\n{line}"
+  "{path}: {by} endorses {key}": "{path}: {by} 为 {key} 背书"
+  "no keys: bundles need no signature": "没有公钥：制品包不需要签名"
+  "\nbundle {name}: release {release} was accepted": "\n制品包 {name}: 已接受发布 {release}"
+  # cli/lease
+  "no run holds a host of this cluster": "没有任务占用这个集群的主机"
+  "released: {hosts}": "已解除租约：{hosts}"
+  # cli/man
+  "{count} pages written to {folder}": "已把 {count} 个手册页写入 {folder}"
+  # cli/manifest
+  "matches upstream": "与上游一致"
+  "is unchanged": "没有变化"
+  "is written": "已写入"
+  "{path} {state}: {components} components, {images} images ({blobs} blobs), {files} files": "{path} {state}：{components} 个组件，{images} 个镜像（{blobs} 个 blob），{files} 个文件"
+  # cli/receipt
+  "not exported from this machine": "不是从这台机器导出的"
+  # cli/support_bundle
+  "not reached: {missing}": "未能收集：{missing}"
+  "{path}: {files} files, {size}": "{path}: {files} 个文件，{size}"
+  # cluster/sample
+  "# A cluster with three control planes that also run etcd, a worker, and the registry that all of them pull from.\n# Replace names, addresses, users and keys with yours. A line that begins with # and no space after it is a field\n# with its default: remove the # to change it. kk create cluster refuses the fields that kk does not support, and names them.\n#\n#   kk config view -f FILE     shows this file with every default filled in\n#   kk create cluster -f FILE -a BUNDLE     installs it\n": "# 三个控制平面节点（同时运行 etcd）、一个工作节点，以及各节点拉取镜像的镜像仓库。\n# 请换成自己的名称、地址、用户和密钥。# 后面没有空格的行是带默认值的字段：去掉 # 就可以修改。\n# kk create cluster 会拒绝 kk 不支持的字段，并指出是哪些。\n#\n#   kk config view -f FILE     查看补全默认值之后的内容\n#   kk create cluster -f FILE -a BUNDLE     安装集群\n"
+  # fleet/reason
+  "there is no valid receipt": "没有有效的回执"
+  "the receipt is overdue, so the release may have changed": "回执已逾期，现场可能已更换版本"
+  "the newest receipt does not list the site's products": "最新的回执没有列出现场的全部产品"
+  "a product of the site has no current receipt": "现场有产品缺少最新的回执"
+  "a record is invalid": "记录无效"
+  "the release is not on record": "该发布没有登记"
+  "the SBOM does not record its coverage": "SBOM 没有记录其覆盖范围"
+  "the package list is incomplete": "软件包列表不完整"
+  "no SBOM covers this package type": "没有 SBOM 覆盖这类软件包"
+  "unidentified Java classes may belong to the package": "有无法识别的 Java 类可能属于该软件包"
+  "the version or tag does not decide it": "无法根据版本或标签判断"
+  "the advisory covers only other distributions or releases": "公告只涉及其他发行版或其他版本"
+  "the advisory gives no final status for this version": "公告没有给出该版本的最终状态"
+  "no release contains anything of this name": "所有发布中都没有这个名称"
+  "an advisory cannot be evaluated": "有公告无法评估"
+  "{reason} ({detail})": "{reason}（{detail}）"
+  "{reason} ({detail}; {more} more)": "{reason}（{detail}；另有 {more} 项）"
+  # jobs/app/backups
+  "Delete it?": "确定删除吗？"
+  "This deletes the backup {id} of {name} permanently.\n": "将永久删除 {name} 的备份 {id}。\n"
+  "A rollback from {version} can then no longer restore the data.\n": "之后从 {version} 回滚时将无法恢复数据。\n"
+  "This deletes {location} permanently.\n": "将永久删除 {location}。\n"
+  # jobs/app/config
+  "# Answers of this site for {name} {version}\n": "# 本现场对 {name} {version} 的回答\n"
+  " [name of the file]": "（文件名）"
+  "there is no file {text}": "没有文件 {text}"
+  # jobs/app/deploy
+  "Deploy it?": "确定部署吗？"
+  # jobs/app/remove
+  "This removes {name} with ALL ITS DATA: everything in the namespace {name}, and these volumes with the backups on them: {volumes}\nBackups outside the cluster are kept.\n": "将删除 {name} 及其全部数据：命名空间 {name} 中的所有内容，以及这些卷和其中的备份：{volumes}\n集群之外的备份会保留。\n"
+  "This removes {name}. Its Secrets are kept, and so are these volumes, with their data and backups: {volumes}\n": "将删除 {name}，保留它的 Secret，以及这些卷和其中的数据、备份：{volumes}\n"
+  "Remove it?": "确定删除吗？"
+  # jobs/app/restart
+  "This restarts the pods of {list} in {name}. A service with a volume and one pod is down meanwhile.\n": "将重启 {name} 中 {list} 的 Pod。带卷且只有一个 Pod 的服务在此期间不可用。\n"
+  "Restart them?": "确定重启吗？"
+  # jobs/app/restore
+  "Restore it?": "确定恢复吗？"
+  # jobs/app/rollback
+  "Roll back?": "确定回滚吗？"
+  # jobs/app/set
+  "Apply the settings?": "确定应用这些设置吗？"
+  # jobs/create/config/from_cluster
+  "# Written from a running cluster. Check the logins of all hosts before you use it: the API does not know them.\n# A line that begins with # and no space after it is a field with its default.\n#\n#   kk config view -f FILE     shows this file with every default filled in\n#   kk adopt -f FILE -a BUNDLE     adopts the cluster\n": "# 根据正在运行的集群生成。API 里没有主机的登录信息，使用前请逐台检查。\n# # 后面没有空格的行是带默认值的字段。\n#\n#   kk config view -f FILE     查看补全默认值之后的内容\n#   kk adopt -f FILE -a BUNDLE     纳管这个集群\n"
+  # jobs/create/newcomers
+  "Install cluster {name} on this machine?": "在本机安装集群 {name} 吗？"
+  # jobs/create/this_machine
+  "Wrote {FILE}: Kubernetes {version} on this machine, {name} at {address}. To install with other settings, edit it and run the command again.": "已写入 {FILE}：在本机 {name}（{address}）上安装 Kubernetes {version}。如需使用其他设置，请编辑该文件后重新运行此命令。"
+  "Kubernetes {version} on this machine, {name} at {address}. Without --dry-run, kk writes {FILE} for it.": "在本机 {name}（{address}）上安装 Kubernetes {version}。不带 --dry-run 运行时会写入 {FILE}。"
+  "The bundle has no monitoring. kk create manifest --with-addons monitoring packs it.": "制品包中没有监控组件。可用 kk create manifest --with-addons monitoring 打包。"
+  # jobs/delete/node
+  "{name} is no longer in the cluster. Remove it from {file} now:\n": "{name} 已不在集群中。请马上从 {file} 中删除：\n"
+  "Until then, kk create cluster and kk add nodes would add it again.": "否则下次执行 kk create cluster 或 kk add nodes，它又会加入集群。"
+  "\nIf {name} ever starts again, it does not know that it was removed: run kk delete node {name} again, without --gone, before you remove its lines.": "\n{name} 如果以后又开机，它并不知道自己已被移除：请先不加 --gone 再执行一次 kk delete node {name}，然后再删除这些行。"
+  # plan/preview
+  "Plan for cluster {cluster}: {stages} stages, {steps} steps on {hosts} hosts; {differing} of {all} parts would change\n": "集群 {cluster} 的计划: {hosts} 台主机，{stages} 个阶段，{steps} 个步骤；共 {all} 项，其中 {differing} 项会改变\n"
+  "after {after}": "在 {after} 之后"
+  # plan/summary
+  "{name} {version}, on the kept data of {from}": "{name} {version}，使用 {from} 保留的数据"
+  "{name} {version}, on kept data of an UNKNOWN version": "{name} {version}，使用保留的数据，其版本未知"
+  "{name} {version}, new at this site": "{name} {version}，首次安装"
+  "  new      {part}: {new}": "  新增 {part}: {new}"
+  "  removed  {part}; its volumes are kept": "  移除 {part}，保留它的卷"
+  "  removed  {part}": "  移除 {part}"
+  "  changed  {part}: its values or templates": "  变更 {part}: values 或模板"
+  "  changed  the file {path}": "  变更 文件 {path}"
+  "  same     images and fields of {same} others": "  不变 其他 {same} 个组件的镜像和字段"
+  "  changed  {part} {field}: {old} → {new}": "  变更 {part} {field}: {old} → {new}"
+  "  https    a new certificate from kk's CA; clients must trust {ca}": "  HTTPS 由 kk 的 CA 签发新证书；客户端需要信任 {ca}"
+  "  https    the site's certificate from {issuer}, valid until {end}": "  HTTPS 使用现场的证书，签发者 {issuer}，有效期至 {end}"
+  "  volume   {name}: {from} → {to}; it cannot shrink again": "  卷 {name}: {from} → {to}，之后不能缩小"
+  "  setting  {name}: {old} → {new}": "  设置 {name}: {old} → {new}"
+  "  default  {name}: the vendor has changed it from {old} to {new}; here it is {here}": "  默认值 {name}: 供应商把它从 {old} 改为 {new}；本现场的值是 {here}"
+  "  secrets  have changed; the pods that use them restart": "  机密设置有变化，使用它们的 Pod 会重启"
+  "  migrate  WITHOUT A BACKUP": "  数据迁移 不备份！"
+  "  migrate  after a backup of {backup}": "  数据迁移 先备份 {backup}"
+  "  backup   of {backup}, before the stores change": "  备份 变更数据存储之前先备份 {backup}"
+  "  downtime the services are stopped until the new version starts": "  停机 服务会停止，直到新版本启动"
+  "  rollback the previous version works with the new data": "  回滚方式 旧版本可以直接使用新数据"
+  "  rollback a command of the new version undoes the migration": "  回滚方式 由新版本的命令撤销迁移"
+  "  rollback the backup is restored; later writes are then only in a safety copy": "  回滚方式 恢复备份；此后写入的数据只保留在安全副本中"
+  "  rollback IS NOT POSSIBLE once the migration has started": "  回滚方式 迁移开始后无法回滚！"
+  "  warning  this version has no migration: if you skip a release that has one, deploy that first": "  注意 此版本没有数据迁移：如果跳过了带迁移的版本，请先部署那个版本"
+  "  password {setting} is changed in the store, by the vendor's command": "  密码 用供应商的命令在数据存储中修改 {setting}"
+  "  delete   the old backup {id} of {time}": "  删除 {time} 的旧备份 {id}"
+  "  replace  the lost volumes {claims} by empty ones": "  替换 用空卷替换已丢失的卷 {claims}"
+  "  stores   keep their newer image, which has already run on their volumes": "  数据存储 保留较新的镜像，因为它已在这些卷上运行过"
+  "  restore  {parts} from the backup {id} of {time}; later writes are no longer in the application": "  恢复 用 {time} 的备份 {id} 恢复 {parts}；此后写入的数据将不在应用中"
+  "  data     a command of {from} undoes its migration": "  数据 由 {from} 的命令撤销迁移"
+  "  data     stays as it is": "  数据 保持不变"
+  "  copy     of the current {copied} is taken first, and kept until you delete it": "  副本 先为当前的 {copied} 保存安全副本，直到手动删除"
+  "  migrate  the restored data to the deployed version": "  数据迁移 把恢复的数据迁移到当前部署的版本"
+  "  downtime the services are stopped meanwhile": "  停机 在此期间服务会停止"
+  # site/change
+  "{text}\nThis plan is saved in {file}; --plan {file} runs it.\n": "{text}\n计划已保存到 {file}；用 --plan {file} 执行。\n"
+  "nothing was changed": "没有做任何改动"
+  # site/facts
+  "{count} checks failed; no host was changed": "{count} 项检查不通过，没有改动任何主机"
+  # ui/addon
+  ". ": "。"
+  # ui/artifact
+  "{images} images and {components} binaries of the artifact are in the cache.": "制品中的 {images} 个镜像和 {components} 个程序已在缓存中。"
+  "\nThe export downloads: {missing}": "\n导出时会下载：{missing}"
+  "\nOS packages are not converted: {packages}": "\n没有取出系统软件包：{packages}"
+  "\n\nmake a bundle  kk artifact export -m {file}": "\n\n制作制品包  kk artifact export -m {file}"
+  "1 image": "1 个镜像"
+  "{count} images": "{count} 个镜像"
+  "1 repository": "1 个仓库"
+  "{count} repositories": "{count} 个仓库"
+  "Serving {images} in {repositories} of {path} on {url}; Ctrl-C stops it.": "正在 {url} 提供 {path} 中的 {images}（{repositories}）；按 Ctrl-C 停止。"
+  "{file} has settings that kk does not support, with any bundle.": "{file} 中有 kk 不支持的设置，与制品包无关。"
+  "The bundle has everything.": "制品包齐全。"
+  "The bundle is not complete: {count} missing.": "制品包不齐全：缺少 {count} 项。"
+  # ui/etcd
+  "snapshot     {file}\non its host  {on_host}\nof           {time}, etcd {version} on {member}\nholds        revision {revision}, {keys} keys, {size}\nhash         {hash}\nsha256       {sha256}": "快照      {file}\n主机上    {on_host}\n来自      {member}，etcd {version}，{time}\n内容      revision {revision}，{keys} 个 key，{size}\nhash      {hash}\nsha256    {sha256}"
+  # ui/explain
+  "KIND": "文件"
+  "FIELD": "字段"
+  "TYPE": "类型"
+  "REQUIRED": "必填"
+  "yes": "是"
+  "DEFAULT": "默认值"
+  "A secret: it is never shown, logged or journalled.": "机密：不会显示，也不会写入任何日志。"
+  "AFTER A CHANGE IN THE FILE OF A RUNNING CLUSTER": "集群运行后再修改它"
+  "VALUES": "可选的值"
+  "FIELDS": "下级字段"
+  "list of {elements}": "{elements}列表"
+  "map of {values}": "映射，值为{values}"
+  "kk apply: {how}": "kk apply：{how}。"
+  "nothing: {whom}": "没有影响：{whom}。"
+  "refused: {reason}. Instead: {instead}": "不能修改：{reason}。{instead}。"
+  ", required": "，必填"
+  ", default {default}": "，默认 {default}"
+  # ui/flow
+  " of {total}": " / {total}"
+  ", {left} left": ", 剩余 {left}"
+  # ui/found_images
+  "No images are named.": "没有找到镜像。"
+  "Without a tag, or with the tag latest, an image may change at any time:\n{unpinned}": "没有写 tag 或 tag 为 latest 的镜像，内容随时可能变化：\n{unpinned}"
+  "Charts that the manifest lacks:": "清单中没有的 chart："
+  "Added to charts of the manifest:": "已加入清单的 chart："
+  "{first} and {more} more": "{first} 等，另有 {more} 处"
+  # ui/history
+  "There are no runs for this site yet.": "这个现场还没有执行记录。"
+  "run {run}: the run before it is missing, was changed, or has lost its end": "第 {run} 次执行：前一次执行的记录缺失、被修改，或缺少末尾"
+  "run {run}: line {before} was changed, or lines behind it are missing": "第 {run} 次执行：第 {before} 行被修改，或后面缺少内容"
+  "run {run}: line {line} has no digest: another program or an older kk wrote it": "第 {run} 次执行：第 {line} 行没有摘要：由其他程序或旧版 kk 写入"
+  "{receipt}: the journals have all that it saw": "{receipt}: 执行记录包含出具回执时的全部内容"
+  "{receipt}: the journals were changed since, or it is of another site": "{receipt}: 出具回执后执行记录被修改，或回执来自其他现场"
+  "{receipt}: it is of an earlier kk, and says nothing of the journals": "{receipt}: 由旧版 kk 出具，没有执行记录的信息"
+  "runs {first} to {last}: an earlier kk wrote no digests, so nobody can tell whether they were changed": "第 {first} 至 {last} 次执行：旧版 kk 没有写入摘要，无法判断是否被修改"
+  "runs verified as unmodified: {checked}": "未被修改的执行记录：{checked} 次"
+  "last line  {head}": "末行摘要  {head}"
+  " after {took}": "，用时 {took}"
+  "run {number}  {command}\nbegan   {began}\nended   {end}{took}\n": "第 {number} 次  {command}\n开始    {began}\n结束    {end}{took}\n"
+  "bundle  {bundle}\n": "制品包  {bundle}\n"
+  "{changed} changed": "改动 {changed} 处"
+  "{held} unchanged": "{held} 处无需改动"
+  "FAILED": "失败"
+  "done": "完成"
+  "failed at {step} on {host}": "在 {host} 的 {step} 失败"
+  "failed": "失败"
+  "interrupted": "中断"
+  "unfinished, failed at {step} on {host}": "未完成，在 {host} 的 {step} 失败"
+  "unfinished": "未完成"
+  # ui/manual
+  "{list}\n\nkk docs TOPIC prints one.": "{list}\n\n用 kk docs 主题 查看内容。"
+  # ui
+  "{command}: 1 host, {changed} changed, {time}": "{command}: 1 台主机，改动 {changed} 处，用时 {time}"
+  "{command}: {hosts} hosts, {changed} changed, {time}": "{command}: {hosts} 台主机，改动 {changed} 处，用时 {time}"
+  "note:": "提示:"
+  "error:": "错误:"
+  "because:": "原因:"
+  "hint:": "建议:"
+  # ui/narrator
+  "{title}: done in {time}": "{title}: 完成，用时 {time}"
+  "no change": "无需改动"
+  "{count} changed": "改动 {count} 处"
+  "  {host}: {title}: {what}, {time}": "  {host}: {title}: {what}，{time}"
+  "  {host}: {title}: FAILED {reason}": "  {host}: {title}: 失败 {reason}"
+  "warning: {message}": "警告: {message}"
+  "note: {message}": "提示: {message}"
+  # ui/notice
+  "{id}: {summary}\n": "{id}：{summary}\n"
+  "  - {package} in {places}\n": "  - {package}，位于 {places}\n"
+  "Other parts of this site may be affected too:": "贵现场的其他部分也可能受影响："
+  "We cannot tell yet whether this site is affected:": "目前无法确定贵现场是否受影响："
+  "Please send us the output of kk receipt --all.\n": "请把 kk receipt --all 的输出发给我们。\n"
+  "Security advisory for the site {site}\n\n": "致现场 {site} 的安全公告\n\n"
+  "\nAs of {date}, this site has imported, but not installed, {release}. It contains:\n": "\n截至 {date}，贵现场已导入但未安装 {release}，其中包含：\n"
+  "\nAs of {date}, this site runs {release}. It contains:\n": "\n截至 {date}，贵现场正在使用 {release}，其中包含：\n"
+  "It is fixed in {fix}. Please upgrade. The delta has about {size}.\n": "{fix} 已修复该问题，请升级。增量包约 {size}。\n"
+  "It is fixed in {fix}. Please upgrade.\n": "{fix} 已修复该问题，请升级。\n"
+  "No release is known to fix it yet. You will hear from us.\n": "目前还没有确认已修复该问题的版本，我们会另行通知。\n"
+  "Our information is old. Please send a new receipt (kk receipt), also if you have upgraded since.\n": "我们掌握的信息较旧。请重新出具回执（kk receipt），已经升级的现场也请出具。\n"
+  # ui/precheck
+  "\n\n-  not installed; what the cluster needs of it is named below as missing": "\n\n-  未安装；集群必需而缺少的程序会在下面列出"
+  "warning:": "警告:"
+  "ready, 1 warning": "就绪，1 个警告"
+  "ready, {warnings} warnings": "就绪，{warnings} 个警告"
+  "{errors} errors": "{errors} 个错误"
+  # ui/question
+  "There is no terminal to ask on; --yes answers yes.": "当前环境无法询问；加 --yes 表示同意。"
+  "The host {host} at {endpoint} is not known yet. The fingerprint of its {algorithm} key is\n  {fingerprint}\nCompare it with the output of `ssh-keygen -lf {file}` on the host. Trust this key?": "首次连接主机 {host}（{endpoint}）。它的 {algorithm} 公钥指纹是\n  {fingerprint}\n请与主机上 ssh-keygen -lf {file} 的输出核对。信任这个公钥吗？"
+  # ui/registry
+  "{part} of {whole}": "{part} / {whole}"
+  "{registry}, bundle {bundle}": "{registry}，制品包 {bundle}"
+  "{all}; nothing to repair": "{all}，无需修复"
+  "{all}; repaired: {count}\n  {repaired}": "{all}，修复了 {count} 个\n  {repaired}"
+  "all {images} images are complete in {registry}": "{registry} 中的 {images} 个镜像全部完整"
+  # ui/sites
+  "There are no sites on record yet. kk sites add registers one.": "还没有登记现场。用 kk sites add 登记。"
+  "{file}: a receipt of {site}, now {path}": "{file}: {site} 的回执，已存为 {path}"
+  "{file}: a receipt of {site} that is on record already": "{file}: {site} 的回执，此前已登记"
+  "{file}: a support bundle of {site}, now {path}": "{file}: {site} 的支持包，已存为 {path}"
+  "{file}: a support bundle of {site} that is on record already": "{file}: {site} 的支持包，此前已登记"
+  "{file}: a release, now {path}": "{file}: 已登记的发布，位于 {path}"
+  "{file}: a release that is on record already, {path}": "{file}: 此前已登记的发布，位于 {path}"
+  # ui/status
+  "not checked: {concern} on {hosts}: {reason}\n": "未检查：{hosts} 上的{concern}：{reason}\n"
+  "all that could be checked is healthy": "能检查的项目都健康"
+  "the cluster is healthy": "集群健康"
+  "the cluster is not healthy": "集群不健康"
+  # ui/terminal
+  "{sign} and {more} more hosts": "{sign} 另有 {more} 台主机"
+  # ui/timeline
+  "Run {run} took {took}. It waited for the steps with #: a shorter one of these makes it shorter.": "第 {run} 次执行用时 {took}。带 # 的步骤决定总时长，缩短它们才能缩短总时长。"
+  # ui/vulnerabilities
+  "Advisories checked: {count}. {summary}": "已检查 {count} 条公告。{summary}"
+  "Affected by {affecting} of {count} advisories; unknown for {undecided}": "受 {count} 条公告中的 {affecting} 条影响；{undecided} 条无法确定"
+  "Not affected by any of {count} advisories": "不受这 {count} 条公告影响"
+  "Unknown: none of {count} advisories matches, but not everything was checked": "无法确定：{count} 条公告均未命中，但有内容未能检查"
+  "No site needs an advisory.": "没有现场需要公告。"
+  "{affected} of {sites} sites affected, {not_affected} not affected, {unknown} unknown": "共 {sites} 个现场：{affected} 个受影响，{not_affected} 个不受影响，{unknown} 个无法确定"
+  "Unknown: {sites}: {reason}\n": "无法确定：{sites}：{reason}\n"
+  "Not affected: {sites}": "不受影响：{sites}"
+  "Ask these sites for the output of kk receipt --all.\n": "请这些现场提供 kk receipt --all 的输出。\n"
+  "kk sites take BUNDLE records a release with its packages.\n": "用 kk sites take BUNDLE 登记发布及其软件包。\n"
+  "Put a CycloneDX SBOM from Syft or Trivy for each image beside sbom.cdx.json, as NAME.cdx.json.\n": "请用 Syft 或 Trivy 为每个镜像生成 CycloneDX SBOM，以 NAME.cdx.json 为名放在 sbom.cdx.json 旁边。\n"
+  "Check the spelling, or name the package type with a package URL, such as pkg:maven/GROUP/NAME.\n": "请检查拼写，或用 package URL 指明软件包类型，例如 pkg:maven/GROUP/NAME。\n"
+  # yaml/annotate
+  "(Added by kk.)": "（kk 新增）"
+  " Each has: {names}.": "每项的字段：{names}。"

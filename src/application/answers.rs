@@ -20,17 +20,14 @@ impl ApplicationSpec {
     /// The settings, and those for the site's certificate. These are optional, as a password is.
     pub fn site_settings(&self) -> Vec<Setting> {
         let questions = [
-            (
-                "The site's certificate for HTTPS, with its chain, as PEM. Default: one from kk's CA",
-                "现场的 HTTPS 证书及证书链（PEM）。默认由 kk 的 CA 签发",
-            ),
-            ("The private key of that certificate, as PEM", "该证书的私钥（PEM）"),
+            "The site's certificate for HTTPS, with its chain, as PEM. Default: one from kk's CA",
+            "The private key of that certificate, as PEM",
         ];
         let certificate = CERTIFICATE.into_iter().zip(questions).filter(|_| !self.https.is_empty());
-        let certificate = certificate.map(|(name, (ask, chinese))| Setting {
+        let certificate = certificate.map(|(name, ask)| Setting {
             name: name.into(),
             ask: ask.into(),
-            ask_zh: chinese.into(),
+            ask_zh: message_in(Language::Chinese, ask).into(),
             secret: true,
             ..Setting::default()
         });

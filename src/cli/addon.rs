@@ -8,9 +8,8 @@ use super::{Context, OutputFlag};
 use crate::error::JobError;
 use crate::jobs::addon::remove_rollback::{self, AddonOptions, AddonOutcome};
 use crate::jobs::addon::{apply, list};
-use crate::preset;
 use crate::run::Command;
-use crate::{say, ui};
+use crate::{preset, say, ui};
 
 /// Install, compare, roll back and remove addons
 #[derive(Subcommand, Debug)]
@@ -87,7 +86,7 @@ fn diff(args: AddonDiffArgs) -> Result<(), JobError> {
     let options = args.which.what.into_options(args.which.change.into_change());
     let text = context.runtime.block_on(apply::diff(options, &args.which.names, context.events.clone()))?;
     match text.is_empty() {
-        true => ui::print_line(&say!("nothing would change", "没有需要改动的内容")),
+        true => ui::print_line(&say!("nothing would change")),
         false => ui::print_line(text.trim_end()),
     }
 }

@@ -1,5 +1,6 @@
 //! `kk cache …`: what exports keep for the next one.
 
+use std::path::Path;
 use std::time::Duration;
 
 use clap::Subcommand;
@@ -80,19 +81,22 @@ fn prune(args: CachePruneArgs) -> Result<(), JobError> {
     ui::print_line(&match pruned.dry_run {
         true => say!(
             "would remove {files} files and {unfinished} unfinished downloads, {size}; {kept} would stay",
-            "将删除 {files} 个文件和 {unfinished} 个未完成的下载，共 {size}；保留 {kept}"
+            files,
+            unfinished,
+            size,
+            kept
         ),
         false => say!(
             "removed {files} files and {unfinished} unfinished downloads, {size}; {kept} stay",
-            "已删除 {files} 个文件和 {unfinished} 个未完成的下载，共 {size}；保留 {kept}"
+            files,
+            unfinished,
+            size,
+            kept
         ),
     })?;
     if pruned.in_outputs > 0 {
         let size = quantity::bytes(pruned.in_outputs);
-        ui::print_line(&say!(
-            "{size} of that becomes free once you delete the exported bundles that hold it",
-            "其中 {size} 还被导出的制品包占用，删除这些制品包后才会释放"
-        ))?;
+        ui::print_line(&say!("{size} of that becomes free once you delete the exported bundles that hold it", size))?;
     }
     Ok(())
 }

@@ -59,7 +59,9 @@ fn generate(args: KeyGenerateArgs) -> Result<(), JobError> {
     let (private, public, line) = (made.key.display(), made.public_key.display(), &made.line);
     ui::print_line(&say!(
         "{private} is the private key: keep it secret, and keep a backup\n{public} is the public key for sites:\n{line}",
-        "{private} 是私钥：请妥善保密，并做好备份\n{public} 是公钥，供现场使用：\n{line}"
+        private,
+        public,
+        line
     ))
 }
 
@@ -88,7 +90,7 @@ fn endorse(args: KeyEndorseArgs) -> Result<(), JobError> {
         return ui::print_json(&endorsed);
     }
     let (path, by, key) = (endorsed.path.display(), &endorsed.by, &endorsed.key);
-    ui::print_line(&say!("{path}: {by} endorses {key}", "{path}: {by} 为 {key} 背书"))
+    ui::print_line(&say!("{path}: {by} endorses {key}", path, by, key))
 }
 
 /// List the keys that a site trusts
@@ -110,12 +112,12 @@ fn list(args: KeyListArgs) -> Result<(), JobError> {
         return ui::print_json(&listed);
     }
     if listed.keys.is_empty() {
-        return ui::print_line(&say!("no keys: bundles need no signature", "没有公钥：制品包不需要签名"));
+        return ui::print_line(&say!("no keys: bundles need no signature"));
     }
     let rows = listed.keys.iter().map(|key| [key.fingerprint.clone(), key.name.clone(), key.standing.clone()]);
     let mut text = ui::table(&["key", "name", "status"], rows);
     for (name, release) in &listed.releases {
-        text += &say!("\nbundle {name}: release {release} was accepted", "\n制品包 {name}: 已接受发布 {release}");
+        text += &say!("\nbundle {name}: release {release} was accepted", name, release);
     }
     ui::print_line(&text)
 }

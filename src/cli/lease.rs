@@ -47,10 +47,10 @@ fn break_lease(args: LeaseBreakArgs) -> Result<(), JobError> {
     }
     let hosts: Vec<&str> = broken.hosts.keys().map(String::as_str).collect();
     match hosts.as_slice() {
-        [] => ui::print_line(&say!("no run holds a host of this cluster", "没有任务占用这个集群的主机")),
+        [] => ui::print_line(&say!("no run holds a host of this cluster")),
         hosts => {
             let hosts = hosts.join(", ");
-            ui::print_line(&say!("released: {hosts}", "已解除租约：{hosts}"))
+            ui::print_line(&say!("released: {hosts}", hosts))
         }
     }
 }

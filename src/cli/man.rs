@@ -26,7 +26,7 @@ pub fn run(args: Args) -> Result<(), JobError> {
     root.build();
     let count = write(&root, &args.folder)?;
     let folder = args.folder.display();
-    ui::print_line(&say!("{count} pages written to {folder}", "已把 {count} 个手册页写入 {folder}"))
+    ui::print_line(&say!("{count} pages written to {folder}", count, folder))
 }
 
 /// Writes the pages of a command and of those below it; gives their number.

@@ -114,16 +114,21 @@ fn lock(args: ManifestLockArgs) -> Result<(), JobError> {
         return ui::print_json(&outcome);
     }
     let state = match (args.check, outcome.changes.is_empty()) {
-        (true, _) => say!("matches upstream", "与上游一致"),
-        (false, true) => say!("is unchanged", "没有变化"),
-        (false, false) => say!("is written", "已写入"),
+        (true, _) => say!("matches upstream"),
+        (false, true) => say!("is unchanged"),
+        (false, false) => say!("is written"),
     };
     let lock::LockOutcome { components, images, blobs, files, .. } = outcome;
     let path = outcome.path.display();
     let mut lines = outcome.changes;
     lines.push(say!(
         "{path} {state}: {components} components, {images} images ({blobs} blobs), {files} files",
-        "{path} {state}：{components} 个组件，{images} 个镜像（{blobs} 个 blob），{files} 个文件"
+        path,
+        state,
+        components,
+        images,
+        blobs,
+        files
     ));
     ui::print_line(&lines.join("\n"))
 }

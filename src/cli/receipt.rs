@@ -107,7 +107,7 @@ fn check(args: ReceiptCheckArgs) -> Result<(), JobError> {
     if args.output.output == OutputFormat::Json {
         return ui::print_json(&checked);
     }
-    let elsewhere = || say!("not exported from this machine", "不是从这台机器导出的");
+    let elsewhere = || say!("not exported from this machine");
     let known = [
         ("site", checked.site),
         ("bundle", checked.bundle.unwrap_or_else(elsewhere)),

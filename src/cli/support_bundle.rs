@@ -38,8 +38,8 @@ pub fn run(args: Args) -> Result<(), JobError> {
     }
     for missing in &packed.missing {
         let missing = message(missing);
-        ui::print_line(&say!("not reached: {missing}", "未能收集：{missing}"))?;
+        ui::print_line(&say!("not reached: {missing}", missing))?;
     }
     let (path, files, size) = (packed.path.display(), packed.files, bytes(packed.bytes));
-    ui::print_line(&say!("{path}: {files} files, {size}", "{path}: {files} 个文件，{size}"))
+    ui::print_line(&say!("{path}: {files} files, {size}", path, files, size))
 }

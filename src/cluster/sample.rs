@@ -4,26 +4,19 @@ use serde_json::{Value, json};
 
 use super::ClusterFile;
 use super::validate::API_VERSION;
-use crate::language::Language;
-use crate::yaml;
+use crate::{say, yaml};
 
-/// What stands above the fields.
-const HEAD: &str = "\
+/// The comment above the fields.
+fn head() -> String {
+    say!( "\
 # A cluster with three control planes that also run etcd, a worker, and the registry that all of them pull from.
 # Replace names, addresses, users and keys with yours. A line that begins with # and no space after it is a field
 # with its default: remove the # to change it. kk create cluster refuses the fields that kk does not support, and names them.
 #
 #   kk config view -f FILE     shows this file with every default filled in
 #   kk create cluster -f FILE -a BUNDLE     installs it
-";
-const HEAD_IN_CHINESE: &str = "\
-# 三个控制平面节点（同时运行 etcd）、一个工作节点，以及各节点拉取镜像的镜像仓库。
-# 请换成自己的名称、地址、用户和密钥。# 后面没有空格的行是带默认值的字段：去掉 # 就可以修改。
-# kk create cluster 会拒绝 kk 不支持的字段，并指出是哪些。
-#
-#   kk config view -f FILE     查看补全默认值之后的内容
-#   kk create cluster -f FILE -a BUNDLE     安装集群
-";
+")
+}
 
 /// An annotated cluster file. Without a version, the one that the bundle holds is installed.
 pub fn sample(name: &str, version: Option<&str>) -> String {
@@ -67,11 +60,7 @@ pub fn sample(name: &str, version: Option<&str>) -> String {
             "registry": { "type": "registry", "privateRegistry": "dockerhub.kubekey.local" },
         },
     });
-    let head = match Language::spoken() {
-        Language::English => HEAD,
-        Language::Chinese => HEAD_IN_CHINESE,
-    };
-    explained(head, &sample)
+    explained(&head(), &sample)
 }
 
 /// A cluster file with these fields, every other one explained, under this text.

@@ -25,6 +25,7 @@ pub mod database;
 pub mod holding;
 pub mod parallel;
 pub mod range;
+mod reason;
 pub mod records;
 pub mod release;
 pub mod search;

@@ -22,7 +22,6 @@ pub mod etcd;
 pub mod fleet;
 pub mod history;
 pub mod host;
-mod html;
 pub mod init;
 pub mod installation;
 pub mod key;

@@ -1,9 +1,8 @@
 //! The language of texts for people. Data, JSON and files are the same in every language, but for comments that explain a file.
 //!
-//! What has a stable name (a command, a stage, a step) has its Chinese text in `manifests/text/zh.yaml`, found by that name. Those of
-//! fields are in `fields.zh.yaml`, by the English text.
-//! A question, a result or a line of progress stands in both languages where it is made, in [`crate::say!`]. Errors, hints, warnings
-//! and findings are English, and [`message`] writes them in Chinese where they are printed.
+//! Code has the English text, and `manifests/text` the Chinese one. Questions, results and progress are translated where they are made,
+//! by [`crate::say!`]. Errors, warnings and findings are made in English, because journals and JSON keep them so, and [`message`]
+//! translates them when they are printed. Commands, stages and steps are translated by their names ([`catalogue`]).
 
 pub mod catalogue;
 pub mod fields;
@@ -17,19 +16,27 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-pub use messages::{message, message_in, word, word_in};
+pub use messages::{message, message_in, translated, word, word_in};
 
 /// Whether texts for people are Chinese now.
 static CHINESE: AtomicBool = AtomicBool::new(false);
 
-/// A sentence in the language that is spoken: the English form, then the Chinese one, both as `format!` takes them.
+/// Formats a text in the operator's language, or in the language after `in`. The English template is its ID in the catalog.
+///
+/// Every place is named as an argument, and the compiler checks that: `say!("{host} has {count} pods", host, count = pods.len())`.
 #[macro_export]
 macro_rules! say {
-    ($english:literal, $chinese:literal) => {
-        match $crate::language::Language::spoken() {
-            $crate::language::Language::English => format!($english),
-            $crate::language::Language::Chinese => format!($chinese),
+    (@value $name:ident) => { &$name };
+    (@value $name:ident $value:expr) => { &$value };
+    (in $language:expr, $template:literal $(, $name:ident $(= $value:expr)?)* $(,)?) => {
+        match ($($crate::say!(@value $name $($value)?),)*) {
+            ($($name,)*) => $crate::language::translated($language, $template, &[$((stringify!($name), $name)),*])
+                // `concat!` keeps `format!` from capturing a variable that is not named.
+                .unwrap_or_else(|| format!(concat!($template) $(, $name = $name)*)),
         }
+    };
+    ($template:literal $($arguments:tt)*) => {
+        $crate::say!(in $crate::language::Language::spoken(), $template $($arguments)*)
     };
 }
 

@@ -26,6 +26,7 @@ mod settings;
 mod stages;
 pub mod status;
 pub mod suffice;
+pub mod summary;
 mod survey;
 #[cfg(test)]
 pub(crate) mod tests;

@@ -7,6 +7,7 @@ use super::changes::{PartChange, StageChange, StepChange, changes};
 use super::survey::Survey;
 use super::{OperatorWork, Plan, Task};
 use crate::language::{Language, catalogue, message_in};
+use crate::say;
 
 /// What plans that are run one after the other would change: as text, and stage by stage.
 #[derive(Clone, Debug, Default)]
@@ -61,22 +62,12 @@ fn headline(language: Language, plan: &Plan, survey: &Survey) -> String {
         Task::Operator(_) | Task::Host { .. } => None,
     });
     let (all, differing) = actions.fold(survey.count(), |(all, differing), changes| (all + 1, differing + changes));
-    match language {
-        Language::English => format!(
-            "Plan for cluster {cluster}: {stages} stages, {steps} steps on {hosts} hosts; {differing} of {all} parts would change\n"
-        ),
-        Language::Chinese => format!(
-            "集群 {cluster} 的计划: {hosts} 台主机，{stages} 个阶段，{steps} 个步骤；共 {all} 项，其中 {differing} 项会改变\n"
-        ),
-    }
+    say!(in language, "Plan for cluster {cluster}: {stages} stages, {steps} steps on {hosts} hosts; {differing} of {all} parts would change\n", cluster, stages, steps, hosts, differing, all)
 }
 
 fn render_stage(text: &mut String, stage: &StageChange, language: Language) {
     let after = stage.after.join(", ");
-    let after = (!after.is_empty()).then(|| match language {
-        Language::English => format!("after {after}"),
-        Language::Chinese => format!("在 {after} 之后"),
-    });
+    let after = (!after.is_empty()).then(|| say!(in language, "after {after}", after));
     let order = stage.order.note().map(|note| message_in(language, note).into_owned());
     let notes: Vec<String> = after.into_iter().chain(order).collect();
     let notes = if notes.is_empty() { String::new() } else { format!(" ({})", notes.join("; ")) };

@@ -9,11 +9,9 @@ use crate::cluster::Cluster;
 use crate::digest::Digest;
 use crate::disk::{self, DocumentKind, FileAccess};
 use crate::error::{JobError, Kind};
-use crate::files;
 use crate::plan::{Plan, Preview, SavedPlan};
-use crate::printable;
 use crate::run::Invocation;
-use crate::say;
+use crate::{files, printable, say};
 
 /// What a command that changes hosts is given beside its own options.
 pub struct ChangeOptions {
@@ -99,10 +97,7 @@ impl ChangeOptions {
                 let (text, json) = (&preview.spoken, to_json(&made(&preview))?);
                 files::write_whole(path, json.as_bytes(), FileAccess::Private)?;
                 let file = path.display();
-                let kept = say!(
-                    "{text}\nThis plan is saved in {file}; --plan {file} runs it.\n",
-                    "{text}\n计划已保存到 {file}；用 --plan {file} 执行。\n"
-                );
+                let kept = say!("{text}\nThis plan is saved in {file}; --plan {file} runs it.\n", text, file);
                 Ok(Some(if self.json { json } else { kept }))
             }
             Intent::RunSaved(file) => {
@@ -132,7 +127,7 @@ impl ChangeOptions {
     pub fn agree(&self, question: &str) -> Result<(), JobError> {
         match (self.confirm)(question) {
             true => Ok(()),
-            false => Err(JobError::new(Kind::Declined, say!("nothing was changed", "没有做任何改动"))),
+            false => Err(JobError::new(Kind::Declined, say!("nothing was changed"))),
         }
     }
 }

@@ -188,7 +188,7 @@ pub fn preflight(
         }
     }
     let count = errors.len();
-    let message = say!("{count} checks failed; no host was changed", "{count} 项检查不通过，没有改动任何主机");
+    let message = say!("{count} checks failed; no host was changed", count);
     let mut error = JobError::new(Kind::Preflight, message).details(preflight::lines(&errors));
     error.hints = hints;
     Err(error.hint("if a check does not apply to this site, spec.preflight.ignore: [NAME] turns it into a warning"))

@@ -2,8 +2,9 @@
 
 use super::table;
 use crate::jobs::addon::list::AddonRow;
-use crate::language::{Language, message, word};
+use crate::language::{message, word};
 use crate::preset::Preset;
+use crate::say;
 
 /// One line for each addon.
 pub fn addons(rows: &[AddonRow]) -> String {
@@ -27,9 +28,9 @@ pub fn catalogue(presets: &[(String, Preset)]) -> String {
     let mut rows: Vec<_> = presets
         .iter()
         .map(|(name, preset)| {
-            let end = if Language::spoken() == Language::Chinese { "。" } else { ". " };
+            let end = say!(". ");
             let texts = [preset.about.as_str(), preset.note.trim()].into_iter().filter(|text| !text.is_empty());
-            [name.clone(), preset.chart.version.clone(), texts.map(message).collect::<Vec<_>>().join(end)]
+            [name.clone(), preset.chart.version.clone(), texts.map(message).collect::<Vec<_>>().join(&end)]
         })
         .collect();
     rows.sort();

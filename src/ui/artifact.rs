@@ -10,7 +10,7 @@ use crate::jobs::artifact::images::list::ListedImage;
 use crate::jobs::artifact::images::push::{ImagesPushOutcome, PartialImage, WHOLE};
 use crate::jobs::artifact::inspect::BundleSummary;
 use crate::jobs::artifact::serve::Serving;
-use crate::language::{Language, message, word};
+use crate::language::{message, word};
 use crate::oci::Artifact;
 use crate::quantity::{bytes, seconds};
 use crate::say;
@@ -115,25 +115,15 @@ pub fn contents(contents: &BundleSummary) -> String {
 pub fn converted(converted: &Converted) -> String {
     let Converted { manifest, images, components, missing, packages } = converted;
     let file = manifest.display();
-    if Language::spoken() == Language::Chinese {
-        let mut out = format!("制品中的 {images} 个镜像和 {components} 个程序已在缓存中。");
-        if !missing.is_empty() {
-            out += &format!("\n导出时会下载：{}", missing.join("、"));
-        }
-        if !packages.is_empty() {
-            out += &format!("\n没有取出系统软件包：{}", packages.join("、"));
-        }
-        return out + &format!("\n\n制作制品包  kk artifact export -m {file}");
-    }
-    let mut out = format!("{images} images and {components} programs of the artifact are in the cache.");
+    let mut out =
+        say!("{images} images and {components} binaries of the artifact are in the cache.", images, components);
     if !missing.is_empty() {
-        out += &format!("\nThe export downloads: {}", missing.join(", "));
+        out += &say!("\nThe export downloads: {missing}", missing = missing.join(", "));
     }
     if !packages.is_empty() {
-        out += &format!("\nPackages of the operating system are not taken: {}", packages.join(", "));
+        out += &say!("\nOS packages are not converted: {packages}", packages = packages.join(", "));
     }
-    out += &format!("\n\nmake a bundle  kk artifact export -m {file}");
-    message(&out).into_owned()
+    out + &say!("\n\nmake a bundle  kk artifact export -m {file}", file)
 }
 
 /// A line for each entry and image, and the sums.
@@ -188,19 +178,22 @@ pub fn forecast(forecast: &Forecast) -> String {
 
 /// Where it is, and a command and a setting to copy.
 pub fn serving(serving: &Serving) -> String {
-    let count = |count: usize, one: &str, many: &str| format!("{count} {}", if count == 1 { one } else { many });
-    let (images, repositories) = (serving.images, serving.repositories.len());
-    let (path, url) = (serving.path.display(), &serving.url);
-    let mut out = match Language::spoken() {
-        Language::English => {
-            let images = count(images, "image", "images");
-            let repositories = count(repositories, "repository", "repositories");
-            format!("Serving {images} in {repositories} of {path} on {url}; Ctrl-C stops it.")
-        }
-        Language::Chinese => {
-            format!("正在 {url} 提供 {path} 中的 {images} 个镜像（{repositories} 个仓库）；按 Ctrl-C 停止。")
-        }
+    let images = match serving.images {
+        1 => say!("1 image"),
+        count => say!("{count} images", count),
     };
+    let repositories = match serving.repositories.len() {
+        1 => say!("1 repository"),
+        count => say!("{count} repositories", count),
+    };
+    let (path, url) = (serving.path.display(), &serving.url);
+    let mut out = say!(
+        "Serving {images} in {repositories} of {path} on {url}; Ctrl-C stops it.",
+        images,
+        repositories,
+        path,
+        url
+    );
     if let Some(name) = serving.repositories.first() {
         let verify = if serving.tls { "" } else { " --tls-verify=false" };
         out += &format!("\n\n  skopeo list-tags{verify} docker://{}/{name}\n", serving.address);
@@ -240,13 +233,10 @@ pub fn sufficiency(checked: &CheckedClusterFile) -> String {
     }
     let verdict = match report.missing.len() {
         _ if !checked.unsupported.is_empty() => {
-            say!(
-                "{file} has settings that kk does not support, with any bundle.",
-                "{file} 中有 kk 不支持的设置，与制品包无关。"
-            )
+            say!("{file} has settings that kk does not support, with any bundle.", file)
         }
-        0 => say!("The bundle has everything.", "制品包齐全。"),
-        count => say!("The bundle is not complete: {count} missing.", "制品包不齐全：缺少 {count} 项。"),
+        0 => say!("The bundle has everything."),
+        count => say!("The bundle is not complete: {count} missing.", count),
     };
     format!("{out}\n{verdict}")
 }

@@ -50,8 +50,16 @@ pub fn etcd_backup(outcome: &EtcdBackupOutcome) -> String {
     say!(
         "snapshot     {file}\non its host  {on_host}\nof           {time}, etcd {version} on {member}\n\
          holds        revision {revision}, {keys} keys, {size}\nhash         {hash}\nsha256       {sha256}",
-        "快照      {file}\n主机上    {on_host}\n来自      {member}，etcd {version}，{time}\n\
-         内容      revision {revision}，{keys} 个 key，{size}\nhash      {hash}\nsha256    {sha256}"
+        file,
+        on_host,
+        time,
+        version,
+        member,
+        revision,
+        keys,
+        size,
+        hash,
+        sha256
     )
 }
 

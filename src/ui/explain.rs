@@ -1,13 +1,11 @@
 //! A field of a file, explained.
 
-use std::borrow::Cow;
-
 use serde_json::Value;
 
 use crate::jobs::config::explain::Explained;
 use crate::language::fields::meaning;
 use crate::language::lines::{cells, wrap};
-use crate::language::{Language, message};
+use crate::language::message;
 use crate::say;
 use crate::yaml::YamlField;
 
@@ -18,13 +16,13 @@ const WIDTH: usize = 100;
 pub fn explained(explained: &Explained, recursive: bool) -> String {
     let field = &explained.field;
     let mut out = String::new();
-    head(&say!("KIND", "文件"), explained.kind, &mut out);
+    head(&say!("KIND"), explained.kind, &mut out);
     if !field.path.is_empty() {
-        head(&say!("FIELD", "字段"), &field.path, &mut out);
-        head(&say!("TYPE", "类型"), &kind(&field.kind), &mut out);
+        head(&say!("FIELD"), &field.path, &mut out);
+        head(&say!("TYPE"), &kind(&field.kind), &mut out);
         match (field.required, &field.default) {
-            (true, _) => head(&say!("REQUIRED", "必填"), &say!("yes", "是"), &mut out),
-            (false, Some(default)) => head(&say!("DEFAULT", "默认值"), &plain(default), &mut out),
+            (true, _) => head(&say!("REQUIRED"), &say!("yes"), &mut out),
+            (false, Some(default)) => head(&say!("DEFAULT"), &plain(default), &mut out),
             (false, None) => {}
         }
     }
@@ -33,16 +31,16 @@ pub fn explained(explained: &Explained, recursive: bool) -> String {
         prose(&meaning(&field.meaning), 0, &mut out);
     }
     if field.secret {
-        let secret = say!("A secret: it is never shown, logged or journalled.", "机密：不会显示，也不会写入任何日志。");
+        let secret = say!("A secret: it is never shown, logged or journalled.");
         out.push_str(&format!("\n{secret}\n"));
     }
     if let Some(after) = &explained.after_change {
-        let title = say!("AFTER A CHANGE IN THE FILE OF A RUNNING CLUSTER", "集群运行后再修改它");
+        let title = say!("AFTER A CHANGE IN THE FILE OF A RUNNING CLUSTER");
         out.push_str(&format!("\n{title}\n"));
         prose(&change(after), 2, &mut out);
     }
     if !field.choices.is_empty() {
-        out.push_str(&format!("\n{}\n", say!("VALUES", "可选的值")));
+        out.push_str(&format!("\n{}\n", say!("VALUES")));
         let width = field.choices.iter().map(|choice| choice.value.len()).max().unwrap_or_default();
         for choice in &field.choices {
             out.push_str(format!("  {:width$}  {}", choice.value, meaning(&choice.meaning)).trim_end());
@@ -50,7 +48,7 @@ pub fn explained(explained: &Explained, recursive: bool) -> String {
         }
     }
     if !field.fields.is_empty() {
-        out.push_str(&format!("\n{}\n", say!("FIELDS", "下级字段")));
+        out.push_str(&format!("\n{}\n", say!("FIELDS")));
         match recursive {
             true => tree(&field.fields, 2, &mut out),
             false => field.fields.iter().for_each(|field| {
@@ -68,41 +66,27 @@ fn head(name: &str, value: &str, out: &mut String) {
 }
 
 /// `list of string`, in the language that is spoken.
-fn kind(english: &str) -> Cow<'_, str> {
-    if Language::spoken() == Language::English {
-        return Cow::Borrowed(english);
+fn kind(english: &str) -> String {
+    match (english.strip_prefix("list of "), english.strip_prefix("map of ")) {
+        (Some(elements), _) => say!("list of {elements}", elements = kind(elements)),
+        (_, Some(values)) => say!("map of {values}", values = kind(values)),
+        _ => word(english).into_owned(),
     }
-    if let Some(elements) = english.strip_prefix("list of ") {
-        return format!("{}列表", kind(elements)).into();
-    }
-    if let Some(values) = english.strip_prefix("map of ") {
-        return format!("映射，值为{}", kind(values)).into();
-    }
-    Cow::Borrowed(match english {
-        "string" => "字符串",
-        "integer" => "整数",
-        "number" => "数字",
-        "boolean" => "布尔值",
-        "object" => "对象",
-        "any value" => "任意值",
-        other => other,
-    })
 }
 
 /// What the job says of a change: `kk apply: …`, `refused: …. Instead: …` or `nothing: …`.
-fn change(english: &str) -> Cow<'_, str> {
-    if Language::spoken() == Language::English {
-        return Cow::Borrowed(english);
-    }
+fn change(english: &str) -> String {
     if let Some(how) = english.strip_prefix("kk apply: ") {
-        return format!("kk apply：{}。", meaning(how)).into();
+        return say!("kk apply: {how}", how = meaning(how));
     }
     if let Some(whom) = english.strip_prefix("nothing: ") {
-        return format!("没有影响：{}。", meaning(whom)).into();
+        return say!("nothing: {whom}", whom = meaning(whom));
     }
     match english.strip_prefix("refused: ").and_then(|rest| rest.split_once(". Instead: ")) {
-        Some((because, instead)) => format!("不能修改：{}。{}。", message(because), message(instead)).into(),
-        None => Cow::Borrowed(english),
+        Some((reason, instead)) => {
+            say!("refused: {reason}. Instead: {instead}", reason = message(reason), instead = message(instead))
+        }
+        None => english.to_owned(),
     }
 }
 
@@ -117,10 +101,10 @@ fn tree(fields: &[YamlField], indent: usize, out: &mut String) {
 fn line(field: &YamlField) -> String {
     let mut text = format!("{}: {}", field.name(), kind(&field.kind));
     match (field.required, &field.default) {
-        (true, _) => text.push_str(&say!(", required", "，必填")),
+        (true, _) => text.push_str(&say!(", required")),
         (false, Some(default)) => {
             let default = plain(default);
-            text.push_str(&say!(", default {default}", "，默认 {default}"));
+            text.push_str(&say!(", default {default}", default));
         }
         (false, None) => {}
     }

@@ -67,7 +67,7 @@ impl Flow {
         let mut text = quantity::bytes(self.moved);
         if self.total > 0 {
             let total = quantity::bytes(self.total.saturating_add(self.later));
-            text.push_str(&say!(" of {total}", " / {total}"));
+            text.push_str(&say!(" of {total}", total));
         }
         if self.last.is_some_and(|last| now.duration_since(last) > STILL) {
             return text;
@@ -76,7 +76,7 @@ impl Flow {
         if self.total > self.moved && rate >= 1.0 {
             let left = (self.total - self.moved) as f64 / rate + self.later as f64 / DISK;
             let left = quantity::seconds(left);
-            text.push_str(&say!(", {left} left", ", 剩余 {left}"));
+            text.push_str(&say!(", {left} left", left));
         }
         text
     }

@@ -25,7 +25,7 @@ pub fn found_images(outcome: &FindImagesOutcome) -> String {
         parts.push(table(headers, rows).trim_end().to_owned());
     }
     if parts.is_empty() {
-        parts.push(say!("No images are named.", "没有找到镜像。"));
+        parts.push(say!("No images are named."));
     }
     let unpinned: Vec<String> =
         outcome.images.iter().filter(|one| one.unpinned).map(|one| one.image.to_string()).collect();
@@ -33,7 +33,7 @@ pub fn found_images(outcome: &FindImagesOutcome) -> String {
         let unpinned = unpinned.join("\n");
         parts.push(say!(
             "Without a tag, or with the tag latest, an image may change at any time:\n{unpinned}",
-            "没有写 tag 或 tag 为 latest 的镜像，内容随时可能变化：\n{unpinned}"
+            unpinned
         ));
     }
     let lines = |added: bool| {
@@ -41,8 +41,8 @@ pub fn found_images(outcome: &FindImagesOutcome) -> String {
         charts.map(|chart| format!("- {}", chart.entry())).collect::<Vec<_>>().join("\n")
     };
     let titles = [
-        (say!("Charts that the manifest lacks:", "清单中没有的 chart："), lines(false)),
-        (say!("Added to charts of the manifest:", "已加入清单的 chart："), lines(true)),
+        (say!("Charts that the manifest lacks:"), lines(false)),
+        (say!("Added to charts of the manifest:"), lines(true)),
     ];
     parts.extend(
         titles.into_iter().filter(|(_, lines)| !lines.is_empty()).map(|(title, lines)| format!("{title}\n{lines}")),
@@ -61,7 +61,7 @@ fn named_by(image: &FoundImage) -> String {
         [only] => shown(only),
         [first, others @ ..] => {
             let (first, more) = (shown(first), others.len());
-            say!("{first} and {more} more", "{first} 等，另有 {more} 处")
+            say!("{first} and {more} more", first, more)
         }
     }
 }

@@ -13,7 +13,7 @@ use crate::{printable, quantity, say};
 /// A line for each run, with times as a clock of this zone shows them.
 pub fn history(runs: &[PastRun], zone: UtcOffset) -> String {
     if runs.is_empty() {
-        return say!("There are no runs for this site yet.", "这个现场还没有执行记录。");
+        return say!("There are no runs for this site yet.");
     }
     let rows = runs.iter().map(|run| {
         [
@@ -37,51 +37,41 @@ pub fn history_check(check: &JournalCheck) -> String {
     let mut text = Vec::new();
     for ChainFault { run, line, problem } in faults {
         text.push(match problem {
-            ChainProblem::RunBefore => say!(
-                "run {run}: the run before it is missing, was changed, or has lost its end",
-                "第 {run} 次执行：前一次执行的记录缺失、被修改，或缺少末尾"
-            ),
+            ChainProblem::RunBefore => {
+                say!("run {run}: the run before it is missing, was changed, or has lost its end", run)
+            }
             ChainProblem::LineBefore => {
                 let before = line - 1;
-                say!(
-                    "run {run}: line {before} was changed, or lines behind it are missing",
-                    "第 {run} 次执行：第 {before} 行被修改，或后面缺少内容"
-                )
+                say!("run {run}: line {before} was changed, or lines behind it are missing", run, before)
             }
-            ChainProblem::NoDigest => say!(
-                "run {run}: line {line} has no digest: another program or an older kk wrote it",
-                "第 {run} 次执行：第 {line} 行没有摘要：由其他程序或旧版 kk 写入"
-            ),
+            ChainProblem::NoDigest => {
+                say!("run {run}: line {line} has no digest: another program or an older kk wrote it", run, line)
+            }
         });
     }
     for known in &check.receipts {
         let receipt = printable::value(&known.receipt);
         text.push(match known.fits {
             Some(true) => {
-                say!("{receipt}: the journals have all that it saw", "{receipt}: 执行记录包含出具回执时的全部内容")
+                say!("{receipt}: the journals have all that it saw", receipt)
             }
-            Some(false) => say!(
-                "{receipt}: the journals were changed since, or it is of another site",
-                "{receipt}: 出具回执后执行记录被修改，或回执来自其他现场"
-            ),
-            None => say!(
-                "{receipt}: it is of an earlier kk, and says nothing of the journals",
-                "{receipt}: 由旧版 kk 出具，没有执行记录的信息"
-            ),
+            Some(false) => say!("{receipt}: the journals were changed since, or it is of another site", receipt),
+            None => say!("{receipt}: it is of an earlier kk, and says nothing of the journals", receipt),
         });
     }
     if let (Some(first), Some(last)) = (without_digests.first(), without_digests.last()) {
         text.push(say!(
             "runs {first} to {last}: an earlier kk wrote no digests, so nobody can tell whether they were changed",
-            "第 {first} 至 {last} 次执行：旧版 kk 没有写入摘要，无法判断是否被修改"
+            first,
+            last
         ));
     }
     let head = head.map_or_else(|| "-".to_owned(), |head| head.to_string());
     let checked = runs.saturating_sub(without_digests.len());
     if faults.is_empty() && checked > 0 {
-        text.push(say!("runs verified as unmodified: {checked}", "未被修改的执行记录：{checked} 次"));
+        text.push(say!("runs verified as unmodified: {checked}", checked));
     }
-    text.push(say!("last line  {head}", "末行摘要  {head}"));
+    text.push(say!("last line  {head}", head));
     text.join("\n")
 }
 
@@ -90,15 +80,13 @@ pub fn run_shown(run: &PastRun, zone: UtcOffset) -> String {
     let (number, command, began, end) =
         (run.number, or_dash(&run.command), or_dash(&on_clock(&run.started, zone)), outcome(run));
     let took = run.seconds.map(quantity::seconds);
-    let took = took.map(|took| say!(" after {took}", "，用时 {took}")).unwrap_or_default();
-    let mut out = say!(
-        "run {number}  {command}\nbegan   {began}\nended   {end}{took}\n",
-        "第 {number} 次  {command}\n开始    {began}\n结束    {end}{took}\n"
-    );
+    let took = took.map(|took| say!(" after {took}", took)).unwrap_or_default();
+    let mut out =
+        say!("run {number}  {command}\nbegan   {began}\nended   {end}{took}\n", number, command, began, end, took);
     out += &format!("kk      {}\n", or_dash(&run.kk));
     if let Some(bundle) = &run.bundle {
         let bundle = printable::value(bundle);
-        out += &say!("bundle  {bundle}\n", "制品包  {bundle}\n");
+        out += &say!("bundle  {bundle}\n", bundle);
     }
     for (host, steps) in &run.hosts {
         out += &format!("\n{}\n", printable::value(host));
@@ -108,14 +96,12 @@ pub fn run_shown(run: &PastRun, zone: UtcOffset) -> String {
                 [
                     on_clock(&step.time, zone),
                     step.step.clone(),
-                    say!("{changed} changed", "改动 {changed} 处"),
-                    say!("{held} unchanged", "{held} 处无需改动"),
+                    say!("{changed} changed", changed),
+                    say!("{held} unchanged", held),
                     quantity::seconds(step.seconds),
                 ]
             }
-            Some(_) => {
-                [on_clock(&step.time, zone), step.step.clone(), say!("FAILED", "失败"), String::new(), String::new()]
-            }
+            Some(_) => [on_clock(&step.time, zone), step.step.clone(), say!("FAILED"), String::new(), String::new()],
         });
         let text = table(&["ended", "step", "", "", "took"], rows);
         text.trim_end().lines().for_each(|line| out += &format!("  {}\n", line.trim_end()));
@@ -133,14 +119,14 @@ pub fn run_shown(run: &PastRun, zone: UtcOffset) -> String {
 fn outcome(run: &PastRun) -> String {
     let failure = run.failure().map(|(host, step)| (host, &step.step));
     match (run.outcome, failure) {
-        (RunEnd::Done, _) => say!("done", "完成"),
-        (RunEnd::Failed, Some((host, step))) => say!("failed at {step} on {host}", "在 {host} 的 {step} 失败"),
-        (RunEnd::Failed, None) => say!("failed", "失败"),
-        (RunEnd::Interrupted, _) => say!("interrupted", "中断"),
+        (RunEnd::Done, _) => say!("done"),
+        (RunEnd::Failed, Some((host, step))) => say!("failed at {step} on {host}", step, host),
+        (RunEnd::Failed, None) => say!("failed"),
+        (RunEnd::Interrupted, _) => say!("interrupted"),
         (RunEnd::Unfinished, Some((host, step))) => {
-            say!("unfinished, failed at {step} on {host}", "未完成，在 {host} 的 {step} 失败")
+            say!("unfinished, failed at {step} on {host}", step, host)
         }
-        (RunEnd::Unfinished, None) => say!("unfinished", "未完成"),
+        (RunEnd::Unfinished, None) => say!("unfinished"),
     }
 }
 

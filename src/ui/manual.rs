@@ -7,5 +7,5 @@ use crate::say;
 pub fn manual_index(sections: &[Section]) -> String {
     let rows = sections.iter().map(|section| [section.name(), section.heading.clone()]);
     let list = table(&["topic", "title"], rows);
-    say!("{list}\n\nkk docs TOPIC prints one.", "{list}\n\n用 kk docs 主题 查看内容。")
+    say!("{list}\n\nkk docs TOPIC prints one.", list)
 }

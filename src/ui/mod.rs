@@ -18,6 +18,7 @@ mod history;
 mod json;
 mod manual;
 mod narrator;
+mod notice;
 mod plain;
 mod precheck;
 mod qr;
@@ -47,6 +48,7 @@ pub use explain::explained;
 pub use found_images::found_images;
 pub use history::{history, history_check, run_shown};
 pub use manual::manual_index;
+pub use notice::notices_of;
 pub use precheck::precheck;
 pub use qr::qr;
 pub use question::{ask, can_ask, confirm, confirmation, host_keys, passphrase};
@@ -123,20 +125,16 @@ pub fn summary(command: Command, hosts: usize, changed: usize, seconds: f64) -> 
     let time = crate::quantity::seconds(seconds);
     match hosts {
         1 => {
-            say!("{command}: 1 host, {changed} changed, {time}", "{command}: 1 台主机，改动 {changed} 处，用时 {time}")
+            say!("{command}: 1 host, {changed} changed, {time}", command, changed, time)
         }
-        _ => say!(
-            "{command}: {hosts} hosts, {changed} changed, {time}",
-            "{command}: {hosts} 台主机，改动 {changed} 处，用时 {time}"
-        ),
+        _ => say!("{command}: {hosts} hosts, {changed} changed, {time}", command, hosts, changed, time),
     }
 }
 
 /// Writes a remark to stderr, before there are events.
 pub fn note(text: String) {
     let _aside = terminal::aside();
-    let line =
-        format!("{} {}\n", Style::of_stderr().hint(&say!("note:", "提示:")), printable::message(&message(&text)));
+    let line = format!("{} {}\n", Style::of_stderr().hint(&say!("note:")), printable::message(&message(&text)));
     let _ = std::io::stderr().write_all(line.as_bytes());
 }
 
@@ -148,23 +146,18 @@ pub fn report(error: &JobError) {
 }
 
 fn describe(error: &JobError, style: Style) -> String {
-    let mut text =
-        format!("{} {}\n", style.bad(&say!("error:", "错误:")), printable::message(&message(&error.to_string())));
+    let mut text = format!("{} {}\n", style.bad(&say!("error:")), printable::message(&message(&error.to_string())));
     for detail in &error.details {
         text.push_str(&format!("  {}\n", printable::message(&message(detail)).replace('\n', "\n  ")));
     }
     let mut cause = error.source();
     while let Some(source) = cause {
-        text.push_str(&format!(
-            "  {} {}\n",
-            say!("because:", "原因:"),
-            printable::message(&message(&source.to_string()))
-        ));
+        text.push_str(&format!("  {} {}\n", say!("because:"), printable::message(&message(&source.to_string()))));
         cause = source.source();
     }
     for hint in &error.hints {
         // A command to copy is never cut, however many hosts it names.
-        text.push_str(&format!("{} {}\n", style.hint(&say!("hint:", "建议:")), printable::page(&message(hint))));
+        text.push_str(&format!("{} {}\n", style.hint(&say!("hint:")), printable::page(&message(hint))));
     }
     text
 }

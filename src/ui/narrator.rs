@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use super::flow::Flow;
 use crate::event::Event;
-use crate::language::{self, Language, catalogue};
+use crate::language::{self, catalogue};
 use crate::{printable, quantity, say};
 
 /// How often a line about bytes is written where there is no bar.
@@ -64,7 +64,7 @@ impl Narrator {
                     self.forget_bytes();
                 }
                 let (title, time) = (catalogue::phase(name, title), quantity::seconds(*seconds));
-                line(Tone::Good, say!("{title}: done in {time}", "{title}: 完成，用时 {time}"))
+                line(Tone::Good, say!("{title}: done in {time}", title, time))
             }
             Event::BytesTotal { total } => {
                 self.bytes.total = *total;
@@ -87,15 +87,10 @@ impl Narrator {
             Event::StepDone { host, step, changed, seconds } => {
                 let (title, time) = (catalogue::step(step, &self.title(host, step)), quantity::seconds(*seconds));
                 let what = match changed {
-                    0 => "no change".to_owned(),
-                    count => format!("{count} changed"),
+                    0 => say!("no change"),
+                    count => say!("{count} changed", count),
                 };
-                let what = match (Language::spoken(), changed) {
-                    (Language::English, _) => what,
-                    (Language::Chinese, 0) => "无需改动".to_owned(),
-                    (Language::Chinese, count) => format!("改动 {count} 处"),
-                };
-                line(Tone::Plain, say!("  {host}: {title}: {what}, {time}", "  {host}: {title}: {what}，{time}"))
+                line(Tone::Plain, say!("  {host}: {title}: {what}, {time}", host, title, what, time))
             }
             Event::StepFailed { host, step, reason } => {
                 let title = self.title(host, step);
@@ -103,15 +98,15 @@ impl Narrator {
                 let reason = reason.strip_prefix(&format!("{host}: \"{title}\" failed")).unwrap_or(reason);
                 let (title, reason) = (catalogue::step(step, &title), language::message(reason));
                 let reason = reason.trim_start_matches([':', ' ']);
-                line(Tone::Bad, say!("  {host}: {title}: FAILED {reason}", "  {host}: {title}: 失败 {reason}"))
+                line(Tone::Bad, say!("  {host}: {title}: FAILED {reason}", host, title, reason))
             }
             Event::Warning { message } => {
                 let message = language::message(message);
-                line(Tone::Warning, say!("warning: {message}", "警告: {message}"))
+                line(Tone::Warning, say!("warning: {message}", message))
             }
             Event::Note { message } => {
                 let message = language::message(message);
-                line(Tone::Plain, say!("note: {message}", "提示: {message}"))
+                line(Tone::Plain, say!("note: {message}", message))
             }
         }
     }

@@ -17,14 +17,11 @@ pub fn precheck(found: &Precheck) -> String {
         std::iter::once(host.name.clone()).chain(there).collect::<Vec<_>>()
     });
     text += &table(&headers, programs);
-    text += &say!(
-        "\n\n-  not installed; what the cluster needs of it is named below as missing",
-        "\n\n-  未安装；集群必需而缺少的程序会在下面列出"
-    );
+    text += &say!("\n\n-  not installed; what the cluster needs of it is named below as missing");
     for (host, trouble) in found.hosts.iter().filter_map(|host| Some((&host.name, host.trouble.as_ref()?))) {
-        text += &format!("\n\n{} {host}: {}", say!("error:", "错误:"), message(trouble));
+        text += &format!("\n\n{} {host}: {}", say!("error:"), message(trouble));
     }
-    let kinds = [(Severity::Error, say!("error:", "错误:")), (Severity::Warning, say!("warning:", "警告:"))];
+    let kinds = [(Severity::Error, say!("error:")), (Severity::Warning, say!("warning:"))];
     for (severity, kind) in kinds {
         let own: Vec<_> = found.findings.iter().filter(|finding| finding.severity == severity).cloned().collect();
         if !own.is_empty() {
@@ -36,7 +33,7 @@ pub fn precheck(found: &Precheck) -> String {
             // Neighbours with the same hints have them once, below the last.
             let is_last = own.get(at + 1).is_none_or(|next| next.hints != finding.hints);
             for hint in finding.hints.iter().filter(|_| is_last) {
-                text += &format!("\n  {} {}", say!("hint:", "建议:"), message(hint));
+                text += &format!("\n  {} {}", say!("hint:"), message(hint));
             }
         }
     }
@@ -57,9 +54,9 @@ fn row(host: &HostCheck, found: &Precheck) -> Vec<String> {
     let state = match (&host.trouble, of(Severity::Error), of(Severity::Warning)) {
         (Some(_), ..) => word("unreachable").into_owned(),
         (None, 0, 0) => word("ready").into_owned(),
-        (None, 0, 1) => say!("ready, 1 warning", "就绪，1 个警告"),
-        (None, 0, warnings) => say!("ready, {warnings} warnings", "就绪，{warnings} 个警告"),
-        (None, errors, _) => say!("{errors} errors", "{errors} 个错误"),
+        (None, 0, 1) => say!("ready, 1 warning"),
+        (None, 0, warnings) => say!("ready, {warnings} warnings", warnings),
+        (None, errors, _) => say!("{errors} errors", errors),
     };
     row.extend([
         format!("{} {}", facts.os.id, facts.os.version),

@@ -7,8 +7,7 @@ use secrecy::SecretString;
 
 use super::terminal;
 use crate::host::ssh::{AskHostKey, HostKeyQuestion};
-use crate::language::{self, Language};
-use crate::printable;
+use crate::{language, printable, say};
 
 /// Whether there is a person to ask: input and messages are on a terminal.
 pub fn can_ask() -> bool {
@@ -38,16 +37,8 @@ pub fn confirm(question: &str) -> bool {
     let _aside = terminal::aside();
     let question = &language::message(question);
     if !can_ask() {
-        if Language::spoken() == Language::Chinese {
-            let question = printable::message(question);
-            let _ = writeln!(std::io::stderr(), "{question}\n当前环境无法询问；加 --yes 表示同意。");
-            return false;
-        }
-        let _ = writeln!(
-            std::io::stderr(),
-            "{}\nThere is no terminal to ask on; --yes answers yes.",
-            printable::message(question)
-        );
+        let remark = say!("There is no terminal to ask on; --yes answers yes.");
+        let _ = writeln!(std::io::stderr(), "{}\n{remark}", printable::message(question));
         return false;
     }
     let _ = write!(std::io::stderr(), "{} [y/N] ", printable::message(question));
@@ -85,18 +76,15 @@ fn file_of(algorithm: &str) -> &'static str {
     }
 }
 
-fn host_key_question(question: &HostKeyQuestion) -> String {
-    let file = file_of(&question.algorithm);
-    if Language::spoken() == Language::Chinese {
-        let HostKeyQuestion { host, endpoint, algorithm, fingerprint } = question;
-        return format!(
-            "首次连接主机 {host}（{endpoint}）。它的 {algorithm} 公钥指纹是\n  {fingerprint}\n请与主机上 ssh-keygen -lf {file} 的输出核对。信任这个公钥吗？"
-        );
-    }
-    format!(
-        "The host {} at {} is not known yet. The fingerprint of its {} key is\n  {}\nCompare it with the output of \
-         `ssh-keygen -lf {file}` on the host. Trust this key?",
-        question.host, question.endpoint, question.algorithm, question.fingerprint
+fn host_key_question(HostKeyQuestion { host, endpoint, algorithm, fingerprint }: &HostKeyQuestion) -> String {
+    say!(
+        "The host {host} at {endpoint} is not known yet. The fingerprint of its {algorithm} key is\n  {fingerprint}\nCompare it with \
+         the output of `ssh-keygen -lf {file}` on the host. Trust this key?",
+        host,
+        endpoint,
+        algorithm,
+        fingerprint,
+        file = file_of(algorithm)
     )
 }
 

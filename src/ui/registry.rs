@@ -15,13 +15,13 @@ pub fn registry_status(report: &status::RegistryStatus) -> String {
             (None, true) => word("healthy").into_owned(),
             (None, false) => word("images are missing").into_owned(),
         };
-        let of = |part: String, whole: String| say!("{part} of {whole}", "{part} / {whole}");
+        let of = |part: String, whole: String| say!("{part} of {whole}", part, whole);
         let free = one.disk.map(|disk| of(quantity::bytes(disk.free), quantity::bytes(disk.size)));
         let images = of(one.whole.to_string(), one.images.to_string());
         [one.host.clone().unwrap_or_default(), images, free.unwrap_or_default(), state]
     });
     let (registry, bundle) = (&report.registry, &report.bundle);
-    let head = say!("{registry}, bundle {bundle}", "{registry}，制品包 {bundle}");
+    let head = say!("{registry}, bundle {bundle}", registry, bundle);
     format!("{head}\n{}", table(&["host", "images", "free", "state"], rows)).trim_end().to_owned()
 }
 
@@ -62,11 +62,11 @@ pub fn registry_report(report: &RegistryFlaws) -> String {
 pub fn registry_repaired(outcome: &RegistryRepairOutcome) -> String {
     let (all, repaired) = (complete(outcome.images, &outcome.registry), outcome.repaired.join("\n  "));
     match outcome.repaired.len() {
-        0 => say!("{all}; nothing to repair", "{all}，无需修复"),
-        count => say!("{all}; repaired: {count}\n  {repaired}", "{all}，修复了 {count} 个\n  {repaired}"),
+        0 => say!("{all}; nothing to repair", all),
+        count => say!("{all}; repaired: {count}\n  {repaired}", all, count, repaired),
     }
 }
 
 fn complete(images: usize, registry: &str) -> String {
-    say!("all {images} images are complete in {registry}", "{registry} 中的 {images} 个镜像全部完整")
+    say!("all {images} images are complete in {registry}", images, registry)
 }

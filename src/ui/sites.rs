@@ -13,10 +13,7 @@ use crate::{printable, say};
 /// One line for each release of each site.
 pub fn sites(rows: &[Row]) -> String {
     if rows.is_empty() {
-        return say!(
-            "There are no sites on record yet. kk sites add registers one.",
-            "还没有登记现场。用 kk sites add 登记。"
-        );
+        return say!("There are no sites on record yet. kk sites add registers one.");
     }
     let lines = rows.iter().map(|row| {
         let release =
@@ -54,20 +51,20 @@ pub fn taken(taken: &TakenFile) -> String {
     let site = taken.site.as_deref().map(printable::value).unwrap_or_default();
     match (taken.kind, taken.new) {
         (Kept::Receipt, true) => {
-            say!("{file}: a receipt of {site}, now {path}", "{file}: {site} 的回执，已存为 {path}")
+            say!("{file}: a receipt of {site}, now {path}", file, site, path)
         }
         (Kept::Receipt, false) => {
-            say!("{file}: a receipt of {site} that is on record already", "{file}: {site} 的回执，此前已登记")
+            say!("{file}: a receipt of {site} that is on record already", file, site)
         }
         (Kept::SupportBundle, true) => {
-            say!("{file}: a support bundle of {site}, now {path}", "{file}: {site} 的支持包，已存为 {path}")
+            say!("{file}: a support bundle of {site}, now {path}", file, site, path)
         }
         (Kept::SupportBundle, false) => {
-            say!("{file}: a support bundle of {site} that is on record already", "{file}: {site} 的支持包，此前已登记")
+            say!("{file}: a support bundle of {site} that is on record already", file, site)
         }
-        (Kept::Release, true) => say!("{file}: a release, now {path}", "{file}: 已登记的发布，位于 {path}"),
+        (Kept::Release, true) => say!("{file}: a release, now {path}", file, path),
         (Kept::Release, false) => {
-            say!("{file}: a release that is on record already, {path}", "{file}: 此前已登记的发布，位于 {path}")
+            say!("{file}: a release that is on record already, {path}", file, path)
         }
     }
 }

@@ -73,13 +73,13 @@ fn summary(concern: &ConcernStatus) -> String {
 fn verdict(found: &ClusterStatus) -> String {
     let unknown = found.unknown.iter().map(|one| {
         let (concern, hosts, reason) = (word(one.concern), one.hosts.join(", "), message(&one.reason));
-        say!("not checked: {concern} on {hosts}: {reason}\n", "未检查：{hosts} 上的{concern}：{reason}\n")
+        say!("not checked: {concern} on {hosts}: {reason}\n", concern, hosts, reason)
     });
     unknown.collect::<String>()
         + &match found.well {
-            true if !found.unknown.is_empty() => say!("all that could be checked is healthy", "能检查的项目都健康"),
-            true => say!("the cluster is healthy", "集群健康"),
-            false => say!("the cluster is not healthy", "集群不健康"),
+            true if !found.unknown.is_empty() => say!("all that could be checked is healthy"),
+            true => say!("the cluster is healthy"),
+            false => say!("the cluster is not healthy"),
         }
 }
 

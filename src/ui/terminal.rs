@@ -187,7 +187,7 @@ impl<W: Write> TerminalState<W> {
             self.busy.iter().take(named).map(|busy| lasting(&title(busy), busy.since)).collect();
         if named < self.busy.len() && room > 0 {
             let more = self.busy.len() - named;
-            lines.push(fit(&say!("{sign} and {more} more hosts", "{sign} 另有 {more} 台主机"), columns));
+            lines.push(fit(&say!("{sign} and {more} more hosts", sign, more), columns));
         }
         if let Some(bytes) = bytes {
             let text = bytes.describe(now);

@@ -18,7 +18,8 @@ pub fn timeline(timeline: &Timeline) -> String {
     let (run, took) = (timeline.run, quantity::seconds(timeline.seconds));
     let note = say!(
         "Run {run} took {took}. It waited for the steps with #: a shorter one of these makes it shorter.",
-        "第 {run} 次执行用时 {took}。带 # 的步骤决定总时长，缩短它们才能缩短总时长。"
+        run,
+        took
     );
     format!("{}\n\n{note}", text.trim_end())
 }

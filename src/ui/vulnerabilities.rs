@@ -2,14 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::notice::Notice;
 use super::table;
 use crate::fleet::release::day;
 use crate::fleet::search::Match;
 use crate::fleet::verdict::{Reason, Tally, Verdict};
 use crate::jobs::fleet::audit::{Audit, Finding};
 use crate::jobs::fleet::find::{Found, Hit};
-use crate::jobs::fleet::notice::Notice;
-use crate::jobs::fleet::reason;
 use crate::jobs::fleet::survey::Unclear;
 use crate::language::{Language, word};
 use crate::trust::receipt::DeliveryState;
@@ -46,7 +45,7 @@ pub fn audit_of_sites(audit: &Audit) -> String {
     let doubts = || audit.results.iter().flat_map(|site| &site.unclear);
     let results = audit.results.iter().map(|site| (site.site.as_str(), site.result));
     let (count, summary) = (audit.advisories, summary(&audit.tally));
-    let summary = say!("Advisories checked: {count}. {summary}", "已检查 {count} 条公告。{summary}");
+    let summary = say!("Advisories checked: {count}. {summary}", count, summary);
     paragraphs([findings, unknown(doubts()), hints(doubts()), not_affected(results), summary])
 }
 
@@ -59,15 +58,11 @@ pub fn audit_of_bundles(audit: &Audit) -> String {
         audit.undecided.iter().flat_map(|one| &one.advisories).filter(|id| !affecting.contains(id)).collect();
     let (count, affecting, undecided) = (audit.advisories, affecting.len(), undecided.len());
     let summary = match audit.results.iter().map(|site| site.result).max() {
-        Some(Verdict::Affected) => say!(
-            "Affected by {affecting} of {count} advisories; unknown for {undecided}",
-            "受 {count} 条公告中的 {affecting} 条影响；{undecided} 条无法确定"
-        ),
-        Some(Verdict::NotAffected) => say!("Not affected by any of {count} advisories", "不受这 {count} 条公告影响"),
-        _ => say!(
-            "Unknown: none of {count} advisories matches, but not everything was checked",
-            "无法确定：{count} 条公告均未命中，但有内容未能检查"
-        ),
+        Some(Verdict::Affected) => {
+            say!("Affected by {affecting} of {count} advisories; unknown for {undecided}", affecting, count, undecided)
+        }
+        Some(Verdict::NotAffected) => say!("Not affected by any of {count} advisories", count),
+        _ => say!("Unknown: none of {count} advisories matches, but not everything was checked", count),
     };
     paragraphs([rows.unwrap_or_default(), unknown(audit.results.iter().flat_map(|site| &site.unclear)), summary])
 }
@@ -80,7 +75,7 @@ pub fn notices(notices: &[Notice], tally: &Tally) -> String {
         format!("==== {}{contact} ====\n\n{}", printable::value(&notice.site), printable::page(&notice.text))
     };
     let end = match notices.is_empty() {
-        true => say!("No site needs an advisory.", "没有现场需要公告。"),
+        true => say!("No site needs an advisory."),
         false => "====".to_owned(),
     };
     paragraphs(notices.iter().map(text).chain([format!("{end}\n{}", summary(tally))]))
@@ -95,7 +90,10 @@ fn summary(tally: &Tally) -> String {
     let Tally { sites, affected, not_affected, unknown } = tally;
     say!(
         "{affected} of {sites} sites affected, {not_affected} not affected, {unknown} unknown",
-        "共 {sites} 个现场：{affected} 个受影响，{not_affected} 个不受影响，{unknown} 个无法确定"
+        affected,
+        sites,
+        not_affected,
+        unknown
     )
 }
 
@@ -138,8 +136,8 @@ fn unknown<'a>(doubts: impl Iterator<Item = &'a Unclear>) -> String {
         groups.entry((&one.doubt, &one.release)).or_insert((one, Vec::new())).1.push(printable::value(&one.site));
     }
     let line = |(first, sites): (&Unclear, Vec<String>)| {
-        let (sites, reason) = (sites.join(", "), reason::describe(first, Language::spoken()));
-        say!("Unknown: {sites}: {reason}\n", "无法确定：{sites}：{reason}\n")
+        let (sites, reason) = (sites.join(", "), first.describe(Language::spoken()));
+        say!("Unknown: {sites}: {reason}\n", sites, reason)
     };
     groups.into_values().map(line).collect()
 }
@@ -148,27 +146,21 @@ fn not_affected<'a>(results: impl Iterator<Item = (&'a str, Verdict)>) -> String
     let sites: Vec<String> =
         results.filter(|(_, result)| *result == Verdict::NotAffected).map(|(site, _)| printable::value(site)).collect();
     let sites = sites.join(", ");
-    if sites.is_empty() { sites } else { say!("Not affected: {sites}", "不受影响：{sites}") }
+    if sites.is_empty() { sites } else { say!("Not affected: {sites}", sites) }
 }
 
 /// What the vendor can do about unknown results.
 fn hints<'a>(doubts: impl Iterator<Item = &'a Unclear>) -> String {
     let hint = |(reason, has_detail): (Reason, bool)| match (reason, has_detail) {
-        _ if reason::needs_receipts(reason) => Some(say!(
-            "Ask these sites for the output of kk receipt --all.\n",
-            "请这些现场提供 kk receipt --all 的输出。\n"
-        )),
-        (Reason::UnknownRelease, _) | (Reason::UnknownPackages, false) => Some(say!(
-            "kk sites take BUNDLE records a release with its packages.\n",
-            "用 kk sites take BUNDLE 登记发布及其软件包。\n"
-        )),
+        _ if reason.needs_receipts() => Some(say!("Ask these sites for the output of kk receipt --all.\n")),
+        (Reason::UnknownRelease, _) | (Reason::UnknownPackages, false) => {
+            Some(say!("kk sites take BUNDLE records a release with its packages.\n"))
+        }
         (Reason::TypeNotCataloged, _) => Some(say!(
-            "Put a CycloneDX SBOM from Syft or Trivy for each image beside sbom.cdx.json, as NAME.cdx.json.\n",
-            "请用 Syft 或 Trivy 为每个镜像生成 CycloneDX SBOM，以 NAME.cdx.json 为名放在 sbom.cdx.json 旁边。\n"
+            "Put a CycloneDX SBOM from Syft or Trivy for each image beside sbom.cdx.json, as NAME.cdx.json.\n"
         )),
         (Reason::UnknownName, _) => Some(say!(
-            "Check the spelling, or name the package type with a package URL, such as pkg:maven/GROUP/NAME.\n",
-            "请检查拼写，或用 package URL 指明软件包类型，例如 pkg:maven/GROUP/NAME。\n"
+            "Check the spelling, or name the package type with a package URL, such as pkg:maven/GROUP/NAME.\n"
         )),
         _ => None,
     };

@@ -130,7 +130,7 @@ impl<'s> Annotator<'s> {
     fn says(&self, property: &'s Value) -> String {
         let text = property.get("description").or_else(|| self.resolve(property).get("description"));
         let text = text.and_then(Value::as_str).unwrap_or_default().replace('\n', " ").replace('`', "");
-        meaning(&text).replace("(kk)", &say!("(Added by kk.)", "（kk 新增）"))
+        meaning(&text).replace("(kk)", &say!("(Added by kk.)"))
     }
 
     /// What the schema says about a field, as comments.
@@ -140,7 +140,7 @@ impl<'s> Annotator<'s> {
         let element = resolved.get("items").or_else(|| resolved.get("additionalProperties"));
         if let Some(fields) = element.and_then(|element| self.properties(element)) {
             let names = fields.keys().map(String::as_str).collect::<Vec<_>>().join(", ");
-            text.push_str(&say!(" Each has: {names}.", "每项的字段：{names}。"));
+            text.push_str(&say!(" Each has: {names}.", names));
         }
         // The sign of a comment and the space after it.
         for line in wrap(text.trim_start(), (WIDTH - 3).saturating_sub(indent)).lines() {

@@ -7,8 +7,7 @@ use crate::cli::{ArtifactFlag, Context, OutputFormat};
 use crate::error::JobError;
 use crate::event::Event;
 use crate::jobs::app::config;
-use crate::say;
-use crate::ui;
+use crate::{say, ui};
 
 /// Configure an application for this site
 ///
@@ -57,8 +56,8 @@ pub fn run(args: Args) -> Result<(), JobError> {
     let path = outcome.path.display();
     let new = outcome.new;
     let message = match new {
-        0 => say!("{path} answers all questions.", "{path} 已回答全部问题。"),
-        _ => say!("{path} has {new} new settings.", "{path} 新增了 {new} 项设置。"),
+        0 => say!("{path} answers all questions.", path),
+        _ => say!("{path} has {new} new settings.", path, new),
     };
     context.events.emit(Event::Note { message });
     if !outcome.unanswered.is_empty() {

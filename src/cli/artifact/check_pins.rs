@@ -42,6 +42,9 @@ pub fn run(args: Args) -> Result<(), JobError> {
         (found.components, found.images, found.charts, found.skipped.join(", "));
     ui::print_line(&say!(
         "{components} downloads, {images} images and {charts} charts are published. Not checked: {skipped}",
-        "{components} 个下载文件、{images} 个镜像和 {charts} 个 chart 均已发布。未检查：{skipped}"
+        components,
+        images,
+        charts,
+        skipped
     ))
 }

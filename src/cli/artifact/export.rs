@@ -141,6 +141,12 @@ pub fn run(args: Args) -> Result<(), JobError> {
         (summary.path.display(), quantity::bytes(summary.size), quantity::seconds(summary.seconds));
     ui::print_line(&say!(
         "{path}: {size}, {components} components, {images} images ({blobs} blobs), in {took}\ndigest {digest}",
-        "{path}: {size}，{components} 个组件，{images} 个镜像（{blobs} 个 blob），用时 {took}\ndigest {digest}"
+        path,
+        size,
+        components,
+        images,
+        blobs,
+        took,
+        digest
     ))
 }

@@ -75,10 +75,7 @@ fn export(args: ImagesExportArgs) -> Result<(), JobError> {
     }
     let (path, size) = (exported.path.display(), quantity::bytes(exported.size));
     let (images, platform) = (exported.images, &exported.platform);
-    ui::print_line(&say!(
-        "{path}: {size}, {images} images for {platform}",
-        "{path}: {size}，{images} 个 {platform} 镜像"
-    ))
+    ui::print_line(&say!("{path}: {size}, {images} images for {platform}", path, size, images, platform))
 }
 
 /// List the images of a bundle

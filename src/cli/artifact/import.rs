@@ -40,6 +40,12 @@ pub fn run(args: Args) -> Result<(), JobError> {
         (imported.store.display(), quantity::bytes(imported.bytes), quantity::seconds(imported.seconds));
     ui::print_line(&say!(
         "{name} is in {store}: {written} contents written ({size}), {found} existed, in {took}\ndigest {digest}",
-        "{name} 已导入 {store}：写入 {written} 项内容（{size}），{found} 项已存在，用时 {took}\ndigest {digest}"
+        name,
+        store,
+        written,
+        size,
+        found,
+        took,
+        digest
     ))
 }

@@ -35,6 +35,10 @@ pub fn run(args: Args) -> Result<(), JobError> {
     let (parts, digest) = (joined.parts, &joined.digest);
     ui::print_line(&say!(
         "{path}: {size} of {parts} parts, in {took}\ndigest {digest}",
-        "{path}: {size}，由 {parts} 个分卷合并，用时 {took}\ndigest {digest}"
+        path,
+        size,
+        parts,
+        took,
+        digest
     ))
 }

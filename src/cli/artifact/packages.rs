@@ -42,10 +42,7 @@ pub fn run(command: PackagesCommand) -> Result<(), JobError> {
         return ui::print_json(&made);
     }
     let (path, packages, size) = (made.path.display(), made.packages, quantity::bytes(made.size));
-    let told = say!(
-        "{path}: {packages} packages, {size}\n\nName it in the manifest:",
-        "{path}: {packages} 个软件包，{size}\n\n请写进清单："
-    );
+    let told = say!("{path}: {packages} packages, {size}\n\nName it in the manifest:", path, packages, size);
     ui::print_line(&format!(
         "{told}\n\n  operatingSystems:\n    - arch: {}\n      type: linux\n      id: {}\n      version: \"{}\"\n      \
          repository: {{iso: {{localPath: {path}}}}}",

@@ -49,7 +49,7 @@ pub fn run(args: Args) -> Result<(), JobError> {
         return ui::print_json(&signed);
     }
     let (path, signer) = (signed.path.display(), &signed.signer);
-    let mut text = say!("{path} is signed by {signer}", "{path} 已由 {signer} 签名");
-    signed.endorsed_by.iter().for_each(|by| text += &say!("\n  endorsed by {by}", "\n  由 {by} 背书"));
+    let mut text = say!("{path} is signed by {signer}", path, signer);
+    signed.endorsed_by.iter().for_each(|by| text += &say!("\n  endorsed by {by}", by));
     ui::print_line(&format!("{text}\ndigest {}", signed.digest))
 }

@@ -60,10 +60,7 @@ pub fn run(args: Args) -> Result<(), JobError> {
     }
     let (parts, took) = (summary.parts.len(), quantity::seconds(summary.seconds));
     let (count, digest) = (summary.count, &summary.digest);
-    text += &say!(
-        "{parts} of {count} parts, in {took}\ndigest {digest}",
-        "共 {count} 卷，写入 {parts} 卷，用时 {took}\ndigest {digest}"
-    );
+    text += &say!("{parts} of {count} parts, in {took}\ndigest {digest}", parts, count, took, digest);
     ui::print_line(&text)
 }
 

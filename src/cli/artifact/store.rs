@@ -92,8 +92,5 @@ fn prune(args: PruneArgs) -> Result<(), JobError> {
         return ui::print_json(&removed);
     }
     let (bundles, contents, size) = (removed.bundles.len(), removed.contents, quantity::bytes(removed.bytes));
-    ui::print_line(&say!(
-        "removed {bundles} bundles and {contents} contents ({size})",
-        "已删除 {bundles} 个制品包和 {contents} 项内容（{size}）"
-    ))
+    ui::print_line(&say!("removed {bundles} bundles and {contents} contents ({size})", bundles, contents, size))
 }

@@ -7,7 +7,6 @@ use crate::bundle::parts::cut::numbers;
 use crate::cli::{ArtifactFlag, Context, OutputFlag};
 use crate::error::JobError;
 use crate::jobs::artifact::verify;
-use crate::language::Language;
 use crate::{say, ui};
 
 /// Check every byte of a bundle
@@ -45,13 +44,17 @@ pub fn run(args: Args) -> Result<(), JobError> {
     let (blobs, digest) = (checked.blobs, &checked.digest);
     let mut text = say!(
         "{path} is undamaged: {components} components, {images} images ({blobs} blobs)\ndigest {digest}",
-        "{path} 完好：{components} 个组件，{images} 个镜像（{blobs} 个 blob）\ndigest {digest}"
+        path,
+        components,
+        images,
+        blobs,
+        digest
     );
     if let Some(signer) = &checked.signer {
-        text += &say!("\nsigned by {signer}", "\n签名者 {signer}");
-        checked.endorsed_by.iter().rev().for_each(|by| text += &say!("\n  endorsed by {by}", "\n  由 {by} 背书"));
+        text += &say!("\nsigned by {signer}", signer);
+        checked.endorsed_by.iter().rev().for_each(|by| text += &say!("\n  endorsed by {by}", by));
     } else if checked.signed {
-        text += &say!("\nsigned; --key checks by whom", "\n已签名；用 --key 校验签名者");
+        text += &say!("\nsigned; --key checks by whom");
     }
     ui::print_line(&text)
 }
@@ -61,18 +64,12 @@ fn parts(args: &Args, depth: VerifyDepth, context: &Context) -> Result<(), JobEr
     if context.json() {
         return ui::print_json(&checked);
     }
-    let listed = |parts: &[u32]| match Language::spoken() {
-        Language::English => numbers(parts),
-        Language::Chinese => numbers(parts).replace(" to ", "-").replace(" and ", ", "),
-    };
+    let listed = |parts: &[u32]| numbers(parts).replace(" to ", &say!(" to ")).replace(" and ", &say!(" and "));
     let (whole, missing) = (listed(&checked.whole), listed(&checked.missing));
     let elsewhere = match missing.is_empty() {
         true => String::new(),
-        false => say!("; not here: {missing}", "；不在这里的分卷：{missing}"),
+        false => say!("; not here: {missing}", missing),
     };
     let (count, name) = (checked.count, &checked.name);
-    ui::print_line(&say!(
-        "undamaged: {whole} of {count} parts of {name}{elsewhere}",
-        "{name} 共 {count} 卷，完好的分卷：{whole}{elsewhere}"
-    ))
+    ui::print_line(&say!("undamaged: {whole} of {count} parts of {name}{elsewhere}", whole, count, name, elsewhere))
 }

@@ -5,6 +5,8 @@ use std::error::Error;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 
 use crate::error::{JobError, Kind};
+use crate::language::Language::Chinese;
+use crate::say;
 
 /// What clap says of a mistake, in Chinese; `None` for what is no mistake, such as `--help`, and for what clap alone has words for.
 pub fn explain(error: &clap::Error) -> Option<JobError> {
@@ -16,30 +18,34 @@ pub fn explain(error: &clap::Error) -> Option<JobError> {
     };
     let (argument, value) = (said(ContextKind::InvalidArg), said(ContextKind::InvalidValue));
     let message = match error.kind() {
-        ErrorKind::UnknownArgument => format!("没有参数 {}", argument?),
-        ErrorKind::InvalidSubcommand => format!("没有命令 {}", said(ContextKind::InvalidSubcommand)?),
-        ErrorKind::MissingRequiredArgument => format!("缺少参数 {}", argument?),
+        ErrorKind::UnknownArgument => say!(in Chinese, "unexpected argument {argument}", argument = argument?),
+        ErrorKind::InvalidSubcommand => {
+            say!(in Chinese, "unknown command {name}", name = said(ContextKind::InvalidSubcommand)?)
+        }
+        ErrorKind::MissingRequiredArgument => say!(in Chinese, "{argument} is required", argument = argument?),
         ErrorKind::InvalidValue | ErrorKind::ValueValidation => match value?.as_str() {
-            "" => format!("参数 {} 需要一个值", argument?),
-            value => format!("参数 {} 的值 {value} 无效", argument?),
+            "" => say!(in Chinese, "{argument} needs a value", argument = argument?),
+            value => say!(in Chinese, "invalid value {value} for {argument}", value, argument = argument?),
         },
         ErrorKind::ArgumentConflict => match said(ContextKind::PriorArg) {
-            Some(other) if Some(&other) != argument.as_ref() => format!("参数 {} 不能与 {other} 同时使用", argument?),
-            _ => format!("参数 {} 只能使用一次", argument?),
+            Some(other) if Some(&other) != argument.as_ref() => {
+                say!(in Chinese, "{argument} cannot be used with {other}", other, argument = argument?)
+            }
+            _ => say!(in Chinese, "{argument} cannot be repeated", argument = argument?),
         },
         _ => return None,
     };
     let mut told = JobError::new(Kind::Usage, message).details(error.source().map(ToString::to_string));
     if let Some(values) = said(ContextKind::ValidValue).filter(|values| !values.is_empty()) {
-        told = told.hint(format!("可选值：{values}"));
+        told = told.hint(say!(in Chinese, "possible values: {values}", values));
     }
     for kind in [ContextKind::SuggestedSubcommand, ContextKind::SuggestedArg, ContextKind::SuggestedValue] {
         if let Some(close) = said(kind) {
-            told = told.hint(format!("是不是想写 {close}？"));
+            told = told.hint(say!(in Chinese, "did you mean {close}?", close));
         }
     }
     if let Some(usage) = said(ContextKind::Usage) {
-        told = told.hint(format!("用法：{}", usage.trim_start_matches("Usage:").trim()));
+        told = told.hint(say!(in Chinese, "usage: {usage}", usage = usage.trim_start_matches("Usage:").trim()));
     }
-    Some(told.hint("加 --help 查看说明"))
+    Some(told.hint(say!(in Chinese, "--help explains the command")))
 }

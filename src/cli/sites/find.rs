@@ -4,7 +4,7 @@ use super::{AdvisoriesFlag, ExitCodeFlag, SitesFlag};
 use crate::cli::{Context, OutputFlag};
 use crate::error::JobError;
 use crate::jobs::fleet::survey::Survey;
-use crate::jobs::fleet::{self, KnownSites, find, notice, question};
+use crate::jobs::fleet::{self, KnownSites, find, question};
 use crate::ui;
 
 /// Find the sites that a package, an image or an advisory affects
@@ -36,8 +36,8 @@ pub fn run(args: Args) -> Result<(), JobError> {
     let known = KnownSites::read(&records, &context.events)?;
     let found = find::found(&Survey::of(&known, &database, &context.events));
     match (args.advisory, context.json()) {
-        (true, true) => ui::print_json(&notice::notices(&found, &known))?,
-        (true, false) => ui::print_line(&ui::notices(&notice::notices(&found, &known), &found.tally))?,
+        (true, true) => ui::print_json(&ui::notices_of(&found, &known))?,
+        (true, false) => ui::print_line(&ui::notices(&ui::notices_of(&found, &known), &found.tally))?,
         (false, true) => ui::print_json(&found)?,
         (false, false) => ui::print_line(&ui::found_at_sites(&found))?,
     }

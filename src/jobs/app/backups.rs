@@ -132,20 +132,16 @@ pub async fn delete(
     approved(&cluster, &change.intent)?;
     let reached = ReachedCluster::to_change(&which, cluster, Command::AppBackup, &change, &events).await?;
     let Opened { mut application, mut ledger, exists, .. } = reached.api().open(&name, &events).await?;
-    let question = say!("Delete it?", "确定删除吗？");
+    let question = say!("Delete it?");
     if let Some(backup) = ledger.backup(id).cloned() {
         reached.connected.site.add_bundles(&name, &mut ledger)?;
         let refusal = |refusal| refused(format!("the backup {id} cannot be deleted"), &name, &ledger, &refusal);
         let plan = plan::delete_backup(&ledger, &backup).map_err(refusal)?;
-        let mut about =
-            say!("This deletes the backup {id} of {name} permanently.\n", "将永久删除 {name} 的备份 {id}。\n");
+        let mut about = say!("This deletes the backup {id} of {name} permanently.\n", id, name);
         if let Some(version) =
             ledger.deployments.iter().find(|one| one.backup.as_deref() == Some(id)).map(|one| one.version.name())
         {
-            about += &say!(
-                "A rollback from {version} can then no longer restore the data.\n",
-                "之后从 {version} 回滚时将无法恢复数据。\n"
-            );
+            about += &say!("A rollback from {version} can then no longer restore the data.\n", version);
         }
         let shown = (stages(&reached, &name, &plan), about, question);
         return carry_out(&reached, Command::AppBackup, &change, shown, Run::new(application, ledger, plan)).await;
@@ -156,7 +152,7 @@ pub async fn delete(
         return Err(unknown(&name, id));
     }
     let location = destination.location(id);
-    let about = say!("This deletes {location} permanently.\n", "将永久删除 {location}。\n");
+    let about = say!("This deletes {location} permanently.\n", location);
     match change.intent {
         Intent::Run => change.agree(&(about + &question))?,
         Intent::Show => return Ok(AppOutcome { run: None, text: about }),

@@ -21,13 +21,6 @@ pub struct CertificateFiles {
     pub key: PathBuf,
 }
 
-/// A certificate, and where it is from.
-pub struct Certificate {
-    pub pair: Pair,
-    /// The file of kk's CA, which clients must trust; `None` for the site's own certificate.
-    pub ca: Option<PathBuf>,
-}
-
 /// The site's certificate for these host names.
 pub fn read(files: &CertificateFiles, names: &BTreeSet<String>) -> Result<Certificate, JobError> {
     let unreadable = |path: &PathBuf| JobError::new(Kind::File, format!("{} cannot be read", path.display()));

@@ -12,8 +12,7 @@ use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
 use crate::jobs::bundle::open_bundle;
 use crate::jobs::other_cluster::WhichCluster;
-use crate::language;
-use crate::say;
+use crate::{language, say};
 
 /// Asks a person: a question and the answer that an empty line stands for. `None` where nobody answers.
 pub type AskAnswer = Box<dyn Fn(&str, Option<&str>) -> Option<String>>;
@@ -67,7 +66,7 @@ pub async fn run(options: &AppConfigOptions, events: &Events) -> Result<AppConfi
     let unanswered = unanswered.map(|one| one.name.clone()).collect();
     if !new.is_empty() {
         let version = &bundled.spec.version;
-        let head = || say!("# Answers of this site for {name} {version}\n", "# 本现场对 {name} {version} 的回答\n");
+        let head = || say!("# Answers of this site for {name} {version}\n", name, version);
         // A setting that was left open before stands there as a comment.
         let before: String = text
             .unwrap_or_else(head)
@@ -88,7 +87,7 @@ fn answer(setting: &Setting, folder: &Path, ask: &AskAnswer) -> Option<String> {
         question += &format!(" ({})", setting.choices.join(", "));
     }
     if setting.file {
-        question += &say!(" [name of the file]", "（文件名）");
+        question += &say!(" [name of the file]");
     }
     let default = default_of(setting);
     loop {
@@ -96,7 +95,7 @@ fn answer(setting: &Setting, folder: &Path, ask: &AskAnswer) -> Option<String> {
         let text = if text.is_empty() { default.clone()? } else { text };
         let trouble = match setting.file {
             true if folder.join(&text).is_file() => None,
-            true => Some(say!("there is no file {text}", "没有文件 {text}")),
+            true => Some(say!("there is no file {text}", text)),
             false => unfit(setting, &text)
                 .map(|reason| language::message(&format!("the value of {} {reason}", setting.name)).into_owned()),
         };

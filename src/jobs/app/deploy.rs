@@ -102,7 +102,7 @@ pub async fn run(options: &AppDeployOptions, backup: Option<&Header>, events: Ev
         WhichCluster::Kubeconfig(_) => Supply::from_registry(images.push),
     };
     let mut plan = change(&installation.cluster, &name, supply, &actions);
-    let question = format!("{spoken}\n{}", say!("Deploy it?", "确定部署吗？"));
+    let question = format!("{spoken}\n{}", say!("Deploy it?"));
     if let Some(text) = installation.approve(&mut plan, (&english, &spoken), &question, &options.install.change).await?
     {
         return Ok(AppOutcome { run: None, text });

@@ -5,13 +5,12 @@ use std::time::Duration;
 
 use secrecy::SecretString;
 
-use super::certificate::{self, Certificate};
+use super::certificate;
 use super::change::refused;
 use super::prepared::{Place, PreparedVersion};
 use super::reached::Opened;
 use super::settings::SiteSettings;
 use super::source::Source;
-use super::summary::{self, Extras};
 use super::{charts, restore};
 use crate::backup::archive::Header;
 use crate::error::{JobError, Kind};
@@ -22,6 +21,8 @@ use crate::kube::Kubectl;
 use crate::language::Language;
 use crate::ledger::plan::{DeployOptions, deploy};
 use crate::ledger::{Action, BundleId, Failure, Ledger, Plan, Version};
+use crate::plan::summary::Certificate;
+use crate::plan::summary::{self, Extras};
 use crate::site::{NewKeys, Site};
 
 /// What is to be deployed.

@@ -26,7 +26,6 @@ pub mod set;
 mod settings;
 mod source;
 pub mod status;
-mod summary;
 
 use super::other_cluster::WhichCluster;
 use crate::cluster::names;

@@ -27,16 +27,18 @@ pub async fn run(options: AppChangeOptions, data: bool, events: Events) -> Resul
     let about = match data {
         true => say!(
             "This removes {name} with ALL ITS DATA: everything in the namespace {name}, and these volumes with the backups on them: {volumes}\nBackups outside the cluster are kept.\n",
-            "将删除 {name} 及其全部数据：命名空间 {name} 中的所有内容，以及这些卷和其中的备份：{volumes}\n集群之外的备份会保留。\n"
+            name,
+            volumes
         ),
         false => say!(
             "This removes {name}. Its Secrets are kept, and so are these volumes, with their data and backups: {volumes}\n",
-            "将删除 {name}，保留它的 Secret，以及这些卷和其中的数据、备份：{volumes}\n"
+            name,
+            volumes
         ),
     };
     let stages = schedule::removed_first(&reached, &application, stages(&reached, &name, &plan));
     let (kubectl, mut stored) = (application.kubectl.clone(), application.stored.clone());
-    let shown = (stages, about, say!("Remove it?", "确定删除吗？"));
+    let shown = (stages, about, say!("Remove it?"));
     let outcome = carry_out(&reached, Command::AppRemove, &change, shown, Run::new(application, ledger, plan)).await?;
     if outcome.run.is_none() || data {
         return Ok(outcome);

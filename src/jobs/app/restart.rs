@@ -30,8 +30,9 @@ pub async fn run(options: AppChangeOptions, services: &[String], events: Events)
     let plan = Plan { goal: Goal::Resume, version: Some(version), actions, keeps_stores: false };
     let about = say!(
         "This restarts the pods of {list} in {name}. A service with a volume and one pod is down meanwhile.\n",
-        "将重启 {name} 中 {list} 的 Pod。带卷且只有一个 Pod 的服务在此期间不可用。\n"
+        list,
+        name
     );
-    let shown = (stages(&reached, &name, &plan), about, say!("Restart them?", "确定重启吗？"));
+    let shown = (stages(&reached, &name, &plan), about, say!("Restart them?"));
     carry_out(&reached, Command::AppRestart, &change, shown, Run::new(application, ledger, plan)).await
 }

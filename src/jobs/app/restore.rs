@@ -14,12 +14,13 @@ use super::change::{carry_out, refused, stages};
 use super::deploy::{self, AppDeployOptions};
 use super::destination::Settings;
 use super::reached::{Opened, ReachedCluster, Seen};
-use super::{AppOutcome, refuse_name, summary};
+use super::{AppOutcome, refuse_name};
 use crate::backup::archive::{ArchiveError, Header};
 use crate::error::{JobError, Kind};
 use crate::event::{Event, Events, phase};
 use crate::kube::{Application, ArchiveSource, volumes};
 use crate::ledger::{Backup, BackupPart, Ledger, Purpose, Run, Version, plan};
+use crate::plan::summary;
 use crate::run::Command;
 use crate::site::{Intent, read_backup_keys};
 use crate::{disk, printable, say};
@@ -90,8 +91,7 @@ pub async fn run(options: AppRestoreOptions, events: Events) -> Result<AppOutcom
     refuse_unrestorable(&backup, &observed.lost_claims)?;
     let refusal = |refusal| refused(format!("the backup {} cannot be restored", backup.id), name, &ledger, &refusal);
     let plan = plan::restore(&ledger, &observed, &backup).map_err(refusal)?;
-    let shown =
-        (stages(&reached, name, &plan), summary::return_to(name, &ledger, &plan), say!("Restore it?", "确定恢复吗？"));
+    let shown = (stages(&reached, name, &plan), summary::return_to(name, &ledger, &plan), say!("Restore it?"));
     carry_out(&reached, Command::AppRestore, change, shown, Run::new(application, ledger, plan)).await
 }
 

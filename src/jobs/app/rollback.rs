@@ -2,10 +2,11 @@
 
 use super::change::{carry_out, refused, stages};
 use super::reached::{Opened, ReachedCluster};
-use super::{AppChangeOptions, AppOutcome, refuse_name, summary};
+use super::{AppChangeOptions, AppOutcome, refuse_name};
 use crate::error::JobError;
 use crate::event::Events;
 use crate::ledger::{Run, plan};
+use crate::plan::summary;
 use crate::run::Command;
 use crate::say;
 
@@ -21,7 +22,6 @@ pub async fn run(options: AppChangeOptions, events: Events) -> Result<AppOutcome
     }
     let refusal = |refusal| refused(format!("{name} cannot be rolled back"), &name, &ledger, &refusal);
     let plan = plan::rollback(&ledger, &observed).map_err(refusal)?;
-    let shown =
-        (stages(&reached, &name, &plan), summary::return_to(&name, &ledger, &plan), say!("Roll back?", "确定回滚吗？"));
+    let shown = (stages(&reached, &name, &plan), summary::return_to(&name, &ledger, &plan), say!("Roll back?"));
     carry_out(&reached, Command::AppRollback, &change, shown, Run::new(application, ledger, plan)).await
 }

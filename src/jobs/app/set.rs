@@ -56,8 +56,7 @@ pub async fn run(options: AppSetOptions, events: Events) -> Result<AppOutcome, J
         events: &events,
     };
     let planned = deployment::plan(&mut opened, request).await?;
-    let shown =
-        (stages(&reached, &name, &planned.plan), planned.spoken, say!("Apply the settings?", "确定应用这些设置吗？"));
+    let shown = (stages(&reached, &name, &planned.plan), planned.spoken, say!("Apply the settings?"));
     let run = Run::new(opened.application, opened.ledger, planned.plan);
     let outcome = carry_out(&reached, Command::AppSet, &change, shown, run).await?;
     if let Some(text) = text.filter(|_| outcome.run.is_some() && !values.is_empty()) {

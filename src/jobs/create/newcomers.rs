@@ -45,7 +45,7 @@ pub fn question(
     let chinese = Language::spoken() == Language::Chinese;
     let alone = hosts == 1 && cluster.spec.hosts.iter().all(Host::is_local);
     if !stands && alone && verb != InstallVerb::AddNodes {
-        return Ok(say!("Install cluster {name} on this machine?", "在本机安装集群 {name} 吗？"));
+        return Ok(say!("Install cluster {name} on this machine?", name));
     }
     if !stands {
         if chinese && verb != InstallVerb::AddNodes {

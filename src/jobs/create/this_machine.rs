@@ -9,14 +9,12 @@ use crate::cluster::{Cluster, ContainerManager, Host, NetworkPlugin, OneMachine,
 use crate::disk::DocumentKind;
 use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
-use crate::files;
 use crate::host::facts::{self, Facts};
 use crate::host::here::{self, ThisMachine};
 use crate::host::local::LocalShell;
 use crate::jobs::bundle::open_bundle;
-use crate::plan::InstallExtent;
-use crate::plan::suffice;
-use crate::{say, yaml};
+use crate::plan::{InstallExtent, suffice};
+use crate::{files, say, yaml};
 
 /// The file that is written, and found again by the next run.
 pub const FILE: &str = "cluster.yaml";
@@ -292,21 +290,22 @@ fn describe(machine: &OneMachine, written: bool) -> String {
         true => say!(
             "Wrote {FILE}: Kubernetes {version} on this machine, {name} at {address}. To install with other settings, edit \
              it and run the command again.",
-            "已写入 {FILE}：在本机 {name}（{address}）上安装 Kubernetes {version}。如需使用其他设置，请编辑该文件后重新运行此命令。"
+            FILE,
+            version,
+            name,
+            address
         ),
         false => say!(
             "Kubernetes {version} on this machine, {name} at {address}. Without --dry-run, kk writes {FILE} for it.",
-            "在本机 {name}（{address}）上安装 Kubernetes {version}。不带 --dry-run 运行时会写入 {FILE}。"
+            version,
+            name,
+            address,
+            FILE
         ),
     }
 }
 
 fn lacks_monitoring(wishes: &NewClusterChoices, machine: &OneMachine) -> Option<String> {
     let lacks = !machine.monitoring && !wishes.skip_addons;
-    lacks.then(|| {
-        say!(
-            "The bundle has no monitoring. kk create manifest --with-addons monitoring packs it.",
-            "制品包中没有监控组件。可用 kk create manifest --with-addons monitoring 打包。"
-        )
-    })
+    lacks.then(|| say!("The bundle has no monitoring. kk create manifest --with-addons monitoring packs it."))
 }

@@ -135,22 +135,14 @@ fn question(cluster: &Cluster, options: &DeleteNodeOptions) -> String {
 
 fn what_is_left(options: &DeleteNodeOptions, lines: &[String]) -> String {
     let (file, name) = (options.cluster_file.display(), &options.name);
-    let mut text = say!(
-        "{name} is no longer in the cluster. Remove it from {file} now:\n",
-        "{name} 已不在集群中。请马上从 {file} 中删除：\n"
-    );
+    let mut text = say!("{name} is no longer in the cluster. Remove it from {file} now:\n", name, file);
     for line in lines {
         text.push_str(&format!("  {}\n", message(line)));
     }
-    text.push_str(&say!(
-        "Until then, kk create cluster and kk add nodes would add it again.",
-        "否则下次执行 kk create cluster 或 kk add nodes，它又会加入集群。"
-    ));
+    text.push_str(&say!("Until then, kk create cluster and kk add nodes would add it again."));
     if options.gone {
-        text.push_str(&say!(
-            "\nIf {name} ever starts again, it does not know that it was removed: run kk delete node {name} again, without \
-             --gone, before you remove its lines.",
-            "\n{name} 如果以后又开机，它并不知道自己已被移除：请先不加 --gone 再执行一次 kk delete node {name}，然后再删除这些行。"
+        text.push_str(&say!( "\nIf {name} ever starts again, it does not know that it was removed: run kk delete node {name} again, without \
+             --gone, before you remove its lines.", name
         ));
     }
     text

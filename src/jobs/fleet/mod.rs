@@ -6,15 +6,12 @@ pub mod export;
 pub mod find;
 pub mod keep;
 pub mod list;
-pub mod notice;
 pub mod page;
 pub mod question;
-pub mod reason;
 pub mod survey;
 pub mod take;
 #[cfg(test)]
 mod tests;
-mod texts;
 
 use std::path::{Path, PathBuf};
 
@@ -22,10 +19,9 @@ use time::OffsetDateTime;
 
 use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
-use crate::files;
 use crate::fleet::holding::ByDigest;
 use crate::fleet::{Records, RecordsError, ReleaseRecord, SiteRecord, parallel};
-use crate::printable;
+use crate::{files, printable};
 
 /// The records that a user names, or those in the present directory.
 pub fn records(named: Option<&PathBuf>) -> Result<Records, JobError> {

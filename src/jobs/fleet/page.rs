@@ -3,34 +3,25 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD as BASE64;
-use minijinja::value::{Serde, Value};
+use minijinja::value::Serde;
 use minijinja::{Error, context};
 use serde::Serialize;
 use time::UtcOffset;
 
 use super::list::{self, Row};
 use super::survey::{Survey, SurveyedSite};
-use super::texts::texts;
-use super::{KnownSites, question, reason};
+use super::{KnownSites, question};
 use crate::cluster::Language;
-use crate::digest::Digest;
 use crate::disk::FileAccess;
 use crate::error::JobError;
 use crate::event::Events;
-use crate::files;
 use crate::fleet::Records;
 use crate::fleet::advisory::{Advisory, Severity};
 use crate::fleet::release::day;
 use crate::fleet::verdict::{Tally, Verdict};
-use crate::jobs::html;
-use crate::quantity;
+use crate::html::Page;
 use crate::trust::receipt::DeliveryState;
-
-const TEMPLATE: &str = include_str!("page.html");
-/// The filter of the SBOM's page. The page can do without it.
-const SCRIPT: &str = include_str!("../artifact/sbom/filter.js");
+use crate::{files, quantity};
 
 /// So many products have a column of their own.
 const COLUMNS: usize = 4;
@@ -129,17 +120,8 @@ pub fn write(
     Ok(path)
 }
 
-/// Renders the page. Browsers run this script in it and no other.
 pub(super) fn render(model: &Model, language: Language) -> Result<String, Error> {
-    let name = if language == Language::Chinese { "zh-CN" } else { "en" };
-    let values = context! {
-        t => Serde(texts(language)),
-        language => name,
-        page => Serde(model),
-        script => Value::from_safe_string(SCRIPT.to_owned()),
-        script_digest => Value::from_safe_string(BASE64.encode(Digest::of(SCRIPT.as_bytes()).bytes())),
-    };
-    html::page(TEMPLATE, language, UtcOffset::UTC, values)
+    Page::Fleet.render(context! { page => Serde(model) }, language, UtcOffset::UTC)
 }
 
 /// How old a release is, as a word for its colour.
@@ -187,11 +169,11 @@ pub(super) fn model(known: &KnownSites, survey: Option<&Survey<'_>>, language: L
             result: surveyed.map(|(survey, site)| survey.verdict(site)),
             advisories: affecting.iter().take(MOST_OF_SITE).map(|advisory| advisory.title()).collect(),
             more_advisories: affecting.len().saturating_sub(MOST_OF_SITE),
-            reasons: unclear.iter().map(|one| reason::describe(one, language)).collect(),
+            reasons: unclear.iter().map(|one| one.describe(language)).collect(),
         }
     };
     let mut sites: Vec<SiteLine> = known.sites.iter().enumerate().map(line).collect();
-    // Somebody has to write to these.
+    // These need attention.
     sites.sort_by_key(|site| !(site.overdue || site.has_ended));
     let used = |label: &str| {
         rows.iter()

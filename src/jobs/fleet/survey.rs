@@ -13,6 +13,8 @@ use crate::fleet::holding::{ByDigest, Holding};
 use crate::fleet::search::{Answer, Search};
 use crate::fleet::verdict::{Doubt, Reason, Tally, Verdict};
 use crate::fleet::{ReleaseRecord, SiteRecord};
+use crate::language::Language;
+use crate::printable;
 
 /// One reason why the result of a site is, or would be, unknown.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -26,6 +28,14 @@ pub struct Unclear {
     /// How many further details have the same reason.
     #[serde(skip_serializing_if = "is_zero")]
     pub more: usize,
+}
+
+impl Unclear {
+    /// The reason, after the release that it is about.
+    pub fn describe(&self, language: Language) -> String {
+        let release = self.release.as_deref().map(|release| format!("{}: ", printable::value(release)));
+        release.unwrap_or_default() + &self.doubt.describe(self.more, language)
+    }
 }
 
 fn is_zero(count: &usize) -> bool {

@@ -2,14 +2,14 @@
 
 mod collect;
 pub mod model;
-mod page;
 #[cfg(test)]
 pub(super) mod tests;
 
 use std::path::{Path, PathBuf};
 
-use time::OffsetDateTime;
+use minijinja::value::Serde;
 use time::macros::format_description;
+use time::{OffsetDateTime, UtcOffset};
 
 use super::artifact::sign::Signing;
 use super::{key, status};
@@ -17,14 +17,13 @@ use crate::cluster::{Cluster, Language};
 use crate::disk::FileAccess;
 use crate::error::{JobError, Kind};
 use crate::event::Events;
-use crate::files;
+use crate::html::Page;
 use crate::install::report::PAGE;
 use crate::plan::status::ClusterStatus;
-use crate::quantity;
 use crate::site::{ConnectOptions, Site};
 use crate::trust::{Namespace, SigningKey};
+use crate::{files, quantity};
 use model::AcceptanceReport;
-pub(super) use page::texts;
 
 /// What the command was asked to do.
 pub struct ReportOptions {
@@ -84,12 +83,21 @@ pub async fn run(options: &ReportOptions, events: &Events) -> Result<ReportOutco
     let report = model::report(&cluster, &found);
     let mut written = Vec::new();
     if let Some(path) = path {
-        let page = page::page(&template, &report, options.language, quantity::machine_zone()).map_err(|source| {
+        let page = page(&template, &report, options.language, quantity::machine_zone()).map_err(|source| {
             JobError::new(Kind::File, format!("the template {PAGE} cannot be rendered")).because(source)
         })?;
         written = write(&path, page.as_bytes(), key.as_ref())?;
     }
     Ok(ReportOutcome { report, written, status: found.status })
+}
+
+fn page(
+    template: &str,
+    report: &AcceptanceReport,
+    language: Language,
+    zone: UtcOffset,
+) -> Result<String, minijinja::Error> {
+    Page::Report(template).render(context! { report => Serde(report) }, language, zone)
 }
 
 fn name(cluster: &str) -> PathBuf {

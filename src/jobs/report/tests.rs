@@ -4,7 +4,7 @@ use std::process::Command;
 use time::UtcOffset;
 
 use super::model::{AcceptanceReport, ReportSources, ReportedReceipt, report};
-use super::page::page;
+use super::page;
 use super::write;
 use crate::cluster::{Cluster, Language};
 use crate::digest::Digest;

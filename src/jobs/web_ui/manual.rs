@@ -5,11 +5,9 @@ use minijinja::{Error, context};
 use percent_encoding::percent_decode_str;
 use time::UtcOffset;
 
-use crate::jobs::html;
+use crate::html::Page;
 use crate::language::Language;
 use crate::manual;
-
-const TEMPLATE: &str = include_str!("manual.html");
 
 /// Renders a topic, or the index if it is empty. `query` is that of the URL. Returns `None` for an unknown topic.
 pub fn page(topic: &str, query: &str, language: Language) -> Option<Result<String, Error>> {
@@ -23,14 +21,12 @@ pub fn page(topic: &str, query: &str, language: Language) -> Option<Result<Strin
     let listed: Vec<Value> =
         listed.iter().map(|one| context! { name => one.name(), heading => one.heading.clone() }).collect();
     let values = context! {
-        language => language.name(),
-        chinese => language == Language::Chinese,
         topic => topic,
         words => words.to_string(),
         body => Value::from_safe_string(body),
         listed => listed,
     };
-    Some(html::page(TEMPLATE, language, UtcOffset::UTC, values))
+    Some(Page::Manual.render(values, language, UtcOffset::UTC))
 }
 
 #[cfg(test)]

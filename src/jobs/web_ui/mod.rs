@@ -4,12 +4,10 @@ mod gather;
 mod manual;
 pub mod model;
 mod next;
-mod page;
 mod serve;
 #[cfg(test)]
 mod tests;
 
-use std::net::SocketAddr;
 use std::path::PathBuf;
 
 use super::status;
@@ -21,8 +19,10 @@ use crate::files;
 use crate::quantity::machine_zone;
 use crate::site::ConnectOptions;
 use model::SitePage;
+
 #[cfg(test)]
 pub use next::commands;
+pub use serve::serve;
 
 /// What the command was asked to do.
 #[derive(Clone)]
@@ -41,18 +41,18 @@ pub async fn look(options: &SitePageOptions, events: &Events) -> Result<SitePage
 pub async fn write(options: &SitePageOptions, path: PathBuf, events: &Events) -> Result<PathBuf, JobError> {
     let path = files::look_at_output(&path)?.path;
     let seen = look(options, events).await?;
-    let text = page::page(&seen, options.language, machine_zone(), None)
+    let text = page(&seen, options.language, machine_zone(), None)
         .map_err(|source| JobError::internal("the page cannot be rendered", source))?;
     files::write_whole(&path, text.as_bytes(), FileAccess::Private)?;
     Ok(path)
 }
 
-/// Serves the page to browsers on this machine until the process ends. `ready` is told the address.
-pub async fn serve(
-    options: SitePageOptions,
-    port: u16,
-    events: &Events,
-    ready: impl Fn(SocketAddr) -> Result<(), JobError>,
-) -> Result<(), JobError> {
-    serve::serve(options, port, events, ready).await
+/// `refresh`: the browser reloads the page after so many seconds.
+fn page(
+    page: &SitePage,
+    language: Language,
+    zone: UtcOffset,
+    refresh: Option<u64>,
+) -> Result<String, minijinja::Error> {
+    Page::Cluster.render(context! { page => Serde(page), refresh, in_chinese => CONSOLE_IN_CHINESE }, language, zone)
 }

@@ -13,8 +13,8 @@ use tokio::net::TcpListener;
 use tokio::sync::{mpsc, oneshot};
 
 use super::model::SitePage;
-use super::{SitePageOptions, look, manual, page};
-use crate::cluster::Language;
+use super::{SitePageOptions, look, manual};
+use crate::cluster::{Cluster, Language};
 use crate::error::{JobError, Kind};
 use crate::event::{Events, silent};
 use crate::http_server::serve_http;
@@ -47,6 +47,7 @@ struct PageServer {
     ask: mpsc::Sender<Asked>,
 }
 
+/// Serves the page until the process ends. `ready` gets the address.
 pub async fn serve(
     options: SitePageOptions,
     port: u16,
@@ -105,7 +106,7 @@ impl PageServer {
             (_, Ok(Err(error))) => return plain(StatusCode::BAD_GATEWAY, &error),
             _ => return plain(StatusCode::BAD_GATEWAY, "kk has ended"),
         };
-        html(page::page(&page, language, self.zone, Some(REFRESH)))
+        html(super::page(&page, language, self.zone, Some(REFRESH)))
     }
 }
 

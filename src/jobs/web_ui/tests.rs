@@ -94,7 +94,7 @@ fn a_site_with_nothing_says_how_to_begin() {
     let page = page_of_nothing(&cluster(), "2026-12-24 03:00:00 UTC".into(), "cluster.yaml");
     assert_eq!((page.state, page.hosts.len(), page.hosts[0].well), (SiteState::Empty, 5, None));
     for language in Language::ALL {
-        check_markup(&super::page::page(&page, *language, UtcOffset::UTC, None).unwrap());
+        check_markup(&super::page(&page, *language, UtcOffset::UTC, None).unwrap());
     }
 }
 
@@ -124,7 +124,7 @@ fn what_follows_from_a_lost_host_is_no_step_of_its_own() {
 fn a_page_is_not_green_while_a_critical_alert_fires() {
     let page = page(view(healthy(), Vec::new(), Vec::new(), FULL));
     assert_eq!((page.state, steps(&page)), (SiteState::Trouble, vec![("alerts", "")]));
-    let text = super::page::page(&page, Language::English, UtcOffset::UTC, None).unwrap();
+    let text = super::page(&page, Language::English, UtcOffset::UTC, None).unwrap();
     assert!(text.contains("On the host: df -h"), "{text}");
 }
 
@@ -134,7 +134,7 @@ fn whatever_hosts_say_is_chinese_on_a_chinese_page() {
     failing(&mut broken, "hosts", "node4", "cannot connect to 192.0.2.14:22: Host is unreachable (os error 113)");
     let mut page = made(broken, Vec::new(), Vec::new());
     page.alerts = None;
-    let text = super::page::page(&page, Language::Chinese, UtcOffset::UTC, None).unwrap();
+    let text = super::page(&page, Language::Chinese, UtcOffset::UTC, None).unwrap();
     for told in [
         "就绪，v1.35.4",
         "有响应",
@@ -177,7 +177,7 @@ fn nothing_that_a_cluster_says_becomes_markup() {
     let page = page(view(hostile(), vec![application(HOSTILE, AppState::NotReady)], Vec::new(), FULL));
     for language in Language::ALL {
         for refresh in [None, Some(60)] {
-            let text = super::page::page(&page, *language, UtcOffset::UTC, refresh).unwrap();
+            let text = super::page(&page, *language, UtcOffset::UTC, refresh).unwrap();
             check_markup(&text);
             assert!(
                 !text.contains("<script") && !text.contains('\u{202e}') && !text.contains("<b>node1</b>"),

@@ -10,6 +10,7 @@ mod tests;
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, HashMap};
+use std::fmt::Display;
 use std::sync::OnceLock;
 
 use aho_corasick::AhoCorasick;
@@ -38,6 +39,8 @@ struct MessageCatalogue {
     parts: BTreeMap<String, String>,
     /// Headings and cells of tables.
     words: BTreeMap<String, String>,
+    /// The templates of [`crate::say!`].
+    texts: BTreeMap<String, String>,
 }
 
 /// The catalogue, ready to search.
@@ -48,6 +51,14 @@ struct Messages {
     /// Finds the templates whose longest piece is in a text.
     signs: AhoCorasick,
     words: BTreeMap<String, String>,
+    texts: BTreeMap<String, String>,
+}
+
+/// Fills the translation of a template of [`crate::say!`]. Returns `None` for English.
+pub fn translated(language: Language, template: &str, values: &[(&str, &dyn Display)]) -> Option<String> {
+    let value = |name: &str| values.iter().find(|(known, _)| *known == name).map(|(_, value)| value.to_string());
+    let translation = MessageTemplate::new(texts_in(language)?.texts.get(template)?);
+    Some(translation.fill(|name, _| value(name).unwrap_or_default()))
 }
 
 /// A finished sentence in the language that is spoken. Lines and the parts of a chain of causes are sentences of their own.
@@ -113,7 +124,8 @@ impl Messages {
         templates.sort_by_key(|(english, _)| std::cmp::Reverse((english.letters, english.sign().map_or(0, str::len))));
         let signs = AhoCorasick::new(templates.iter().filter_map(|(english, _)| english.sign())).ok()?;
         // Each template has one sign, so their numbers are the same.
-        (signs.patterns_len() == templates.len()).then_some(Self { whole, templates, signs, words: catalogue.words })
+        let MessageCatalogue { words, texts, .. } = catalogue;
+        (signs.patterns_len() == templates.len()).then_some(Self { whole, templates, signs, words, texts })
     }
 
     /// A text line by line; `None` where nothing of it has a Chinese text, here and below.

@@ -1,7 +1,6 @@
 //! `kk artifact sbom`: what is inside a bundle and inside its images, for programs or as a page.
 
 mod bill;
-mod page;
 #[cfg(test)]
 pub(in crate::jobs) mod tests;
 
@@ -9,7 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-use time::OffsetDateTime;
+use minijinja::value::Serde;
+use time::{OffsetDateTime, UtcOffset};
 
 use crate::bundle::{Bundle, Verified};
 use crate::digest::Digest;
@@ -17,6 +17,7 @@ use crate::disk::FileAccess;
 use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
 use crate::files;
+use crate::html::Page;
 use crate::jobs::bundle::open_bundle;
 use crate::language::Language;
 use crate::sbom::{self, Depth, MissingContent, Scanner};
@@ -73,6 +74,10 @@ pub fn write(path: &Path, document: &[u8]) -> Result<(), JobError> {
     files::write_whole(path, document, FileAccess::Readable)
 }
 
+fn page(bill: &bill::BillPage, language: Language) -> Result<String, minijinja::Error> {
+    Page::Sbom.render(context! { bill => Serde(bill) }, language, UtcOffset::UTC)
+}
+
 fn paged(bundle: &Bundle<Verified>, document: &[u8]) -> Result<Vec<u8>, JobError> {
     if document.len() > LARGEST_PAGED {
         let message = format!("the SBOM has more than {} MiB, too much for a page", LARGEST_PAGED >> 20);
@@ -81,7 +86,7 @@ fn paged(bundle: &Bundle<Verified>, document: &[u8]) -> Result<Vec<u8>, JobError
     let now = OffsetDateTime::now_utc().unix_timestamp();
     let bill = bill::BillPage::of(document, bundle.inventory(), &bundle.digest(), now)
         .map_err(|error| JobError::new(Kind::Bundle, "the SBOM of the bundle cannot be read").because(error))?;
-    let page = page::page(&bill, Language::spoken());
+    let page = page(&bill, Language::spoken());
     page.map(String::into_bytes).map_err(|error| JobError::internal("the page cannot be rendered", error))
 }
 

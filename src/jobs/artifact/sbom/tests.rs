@@ -1,7 +1,7 @@
 use serde_json::json;
 
 use super::bill::BillPage;
-use super::page::page;
+use super::page;
 use crate::bundle::Inventory;
 use crate::digest::Digest;
 use crate::language::Language;

@@ -8,9 +8,8 @@ use serde_json::{Map, Value, json};
 use super::from_kubekey::{self, is_of_kubekey};
 use crate::apiserver::objects::{ConfigMap, NamedObject, Node};
 use crate::apiserver::{ApiAccess, ApiClient, ApiError};
-use crate::cluster;
 use crate::error::{JobError, Kind};
-use crate::language::Language;
+use crate::{cluster, say};
 
 /// Who of a network plugin's pods runs on every node, and the plugin as a cluster file calls it.
 const PLUGINS: [(&str, &str); 5] = [
@@ -49,31 +48,21 @@ pub async fn text(name: &str, kubeconfig: &Path) -> Result<String, JobError> {
              kube-system",
         )
     })?;
-    Ok(cluster::explained(head(), &describe(name, &found)))
+    Ok(cluster::explained(&head(), &describe(name, &found)))
 }
 
-/// What stands above the fields.
-fn head() -> &'static str {
-    match Language::spoken() {
-        Language::English => HEAD,
-        Language::Chinese => HEAD_IN_CHINESE,
-    }
-}
-
-const HEAD: &str = "\
+/// The comment above the fields.
+fn head() -> String {
+    say!(
+        "\
 # Written from a running cluster. Check the logins of all hosts before you use it: the API does not know them.
 # A line that begins with # and no space after it is a field with its default.
 #
 #   kk config view -f FILE     shows this file with every default filled in
 #   kk adopt -f FILE -a BUNDLE     adopts the cluster
-";
-const HEAD_IN_CHINESE: &str = "\
-# 根据正在运行的集群生成。API 里没有主机的登录信息，使用前请逐台检查。
-# # 后面没有空格的行是带默认值的字段。
-#
-#   kk config view -f FILE     查看补全默认值之后的内容
-#   kk adopt -f FILE -a BUNDLE     纳管这个集群
-";
+"
+    )
+}
 
 async fn ask(access: &ApiAccess) -> Result<ClusterAnswers, ApiError> {
     let client = ApiClient::new(access)?;

@@ -1,7 +1,7 @@
 //! Notices to sites, and advisories on the page.
 
 use super::*;
-use crate::jobs::fleet::{notice, page};
+use crate::jobs::fleet::page;
 
 #[test]
 fn an_advisory_is_told_in_the_language_of_each_site() {
@@ -12,7 +12,7 @@ fn an_advisory_is_told_in_the_language_of_each_site() {
     fs::create_dir(path.parent().unwrap()).unwrap();
     fs::write(&path, advisory).unwrap();
     let found = world.find(path.to_str().unwrap());
-    let notices = notice::notices(&found, &world.known());
+    let notices = crate::ui::notices_of(&found, &world.known());
     let texts: Vec<&str> = notices.iter().take(3).map(|notice| notice.text.as_str()).collect();
     insta::assert_snapshot!(texts.join("\n----\n"), @"
     Security advisory for the site east-1

@@ -8,7 +8,7 @@ use regex::Regex;
 use super::*;
 
 /// Words that stay as they are, and texts of `src/ui` that are no cells.
-const KEPT: [&str; 18] = [
+const KEPT: &[&str] = &[
     // As Helm, Kubernetes and etcd name them in Chinese too.
     "addon",
     "chart",
@@ -17,16 +17,6 @@ const KEPT: [&str; 18] = [
     "leader",
     "learner",
     "term/index",
-    // Kinds of fields and plurals, whose Chinese texts stand beside them.
-    "any value",
-    "boolean",
-    "integer",
-    "number",
-    "object",
-    "repositories",
-    "repository",
-    "string",
-    "no change",
     // A directory and a thread.
     "/var/lib",
     "progress",
@@ -51,10 +41,8 @@ fn every_cell_has_a_chinese_text() {
 /// The words of the code that stand in one language alone.
 fn collect(folder: &Path, texts: &mut Vec<String>) {
     let regex = |text: &str| Regex::new(text).unwrap();
-    let (both, literal) = (
-        regex(r#"//[^\n]*|say!\(\s*"(?:[^"\\]|\\.)*",\s*"(?:[^"\\]|\\.)*"\s*,?\s*\)"#),
-        regex(r#""((?:[^"\\]|\\.)*)""#),
-    );
+    let (both, literal) =
+        (regex(r#"//[^\n]*|say!\(\s*(in [^,]+,\s*)?"(?s:[^"\\]|\\.)*""#), regex(r#""((?:[^"\\]|\\.)*)""#));
     let words = regex("^(/?[a-z][a-z ,/]*[a-z]|[A-Z]{5,})$");
     for entry in fs::read_dir(folder).unwrap() {
         let path = entry.unwrap().path();

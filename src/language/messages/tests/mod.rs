@@ -244,6 +244,14 @@ fn every_message_has_a_chinese_text_and_no_text_is_left_over() {
     );
 }
 
+#[test]
+fn every_template_of_say_is_translated_and_no_translation_is_left_over() {
+    let (used, translated) = (source::said(), MessageCatalogue::built_in().unwrap().texts.into_keys().collect());
+    let (missing, unused): (Vec<_>, Vec<_>) =
+        (used.difference(&translated).collect(), translated.difference(&used).collect());
+    assert!(missing.is_empty() && unused.is_empty(), "in the section `texts`, add {missing:#?} and remove {unused:#?}");
+}
+
 /// An error with its details, causes and hints, as it is printed in English.
 #[test]
 fn whole_errors_are_told_in_chinese() {
@@ -334,7 +342,9 @@ fn no_text_is_too_odd() {
 fn every_chinese_text_has_the_places_of_the_english_one() {
     let catalogue = MessageCatalogue::built_in().unwrap();
     let mut faults = Vec::new();
-    for (english, chinese) in [&catalogue.messages, &catalogue.composed, &catalogue.parts].into_iter().flatten() {
+    for (english, chinese) in
+        [&catalogue.messages, &catalogue.composed, &catalogue.parts, &catalogue.texts].into_iter().flatten()
+    {
         let (own, theirs) = (MessageTemplate::new(english), MessageTemplate::new(chinese));
         let (own, theirs): (BTreeSet<_>, BTreeSet<_>) = (own.names().collect(), theirs.names().collect());
         if own != theirs || chinese.trim().is_empty() {

@@ -1,22 +1,16 @@
 //! Finds the texts of the code that people read.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
 use regex::Regex;
 
 /// Files whose texts are no messages.
-const PASSED_OVER: [&str; 30] = [
-    // Texts of both languages stand there.
+const PASSED_OVER: &[&str] = &[
+    // Their texts are in other sections.
     "src/language",
     "src/ui",
-    "src/jobs/artifact/sbom/page.rs",
-    "src/jobs/report/page.rs",
-    "src/jobs/web_ui/page.rs",
-    "src/jobs/fleet/notice.rs",
-    "src/jobs/fleet/reason.rs",
-    "src/jobs/fleet/texts.rs",
     // Files that `kk` writes.
     "src/install/certs/pkcs8.rs",
     "src/install/monitoring/alerts.rs",
@@ -51,6 +45,7 @@ const NO_MESSAGE: &str = r#"(?x)(
     (stage|phase|race|Step::new|followed|elsewhere|draft\.image)\(\s?(format!\()?"[^"]*"\)?,
   | title(:|\s=)(\sif\s[^"]*)?
   | (debug|info|println|say|format_description)!\(
+  | say!\(\s?in\s[^,]*,
   | (must_use|ignore|bound|asked|settings)\s= | names:
   | Part::(command|wait)\( | Part::(command|wait)\([^;]*",
   | \(\s?"[a-z-]+\.(txt|log|yaml)",
@@ -71,7 +66,7 @@ pub const FEW: usize = 5;
 /// Every template, with the file that it is first found in.
 pub fn templates() -> BTreeMap<String, String> {
     let mut files = Vec::new();
-    collect(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"), &mut files);
+    collect(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"), PASSED_OVER, &mut files);
     files.sort();
     let rules = Rules::new();
     let mut found = BTreeMap::new();
@@ -81,6 +76,14 @@ pub fn templates() -> BTreeMap<String, String> {
         }
     }
     found
+}
+
+/// Every template of `say!`.
+pub fn said() -> BTreeSet<String> {
+    let mut files = Vec::new();
+    collect(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"), &["src/language"], &mut files);
+    let call = Regex::new(r#"(?s)say!\(\s*(?:in [^,]+,\s*)?"((?:[^"\\]|\\.)*)""#).unwrap();
+    files.iter().flat_map(|(_, code)| call.captures_iter(code)).map(|found| unescaped(&found[1])).collect()
 }
 
 struct Rules {
@@ -119,13 +122,13 @@ impl Rules {
             let is_error = before.trim_end().ends_with("#[error(");
             let is_format = is_error || self.format.is_match(&before);
             let text = if is_format { text } else { text.replace('{', "{{").replace('}', "}}") };
-            (is_error || self.is_message(file, &code, at, &before, &text)).then_some(text)
+            (is_error || self.is_message(file, &before, &text)).then_some(text)
         };
         let letters = |text: &String| super::MessageTemplate::new(text).letters >= FEW;
         self.token.captures_iter(&code).filter_map(text).filter(letters).collect()
     }
 
-    fn is_message(&self, file: &str, code: &str, at: usize, before: &str, text: &str) -> bool {
+    fn is_message(&self, file: &str, before: &str, text: &str) -> bool {
         let called = self.format.replace(before, "");
         let commands = ["src/install/", "src/host/", "src/peer/"].iter().any(|folder| file.starts_with(folder));
         let is_command = commands && self.command.is_match(text) && !text.contains('`') && !text.starts_with('-');
@@ -136,22 +139,8 @@ impl Rules {
                 .rsplit("Port::new(")
                 .next()
                 .is_some_and(|after| after.len() < 30 && before.contains("Port::new("));
-        text.trim().contains(' ')
-            && !text.contains(|letter| letter >= '\u{4e00}')
-            && !self.no_message.is_match(&called)
-            && !is_command
-            && is_sentence
-            && !speaks_chinese(code, at, &called)
+        text.trim().contains(' ') && !self.no_message.is_match(&called) && !is_command && is_sentence
     }
-}
-
-/// Whether the function around it has texts of both languages, as questions do; its errors are English all the same.
-fn speaks_chinese(code: &str, at: usize, called: &str) -> bool {
-    let begin = code[..at].rfind("fn ").unwrap_or_default();
-    let end = code[at..].find("fn ").map_or(code.len(), |end| at + end);
-    let both = code[begin..end].contains("Language::") && code[begin..end].contains(|letter| letter >= '\u{4e00}');
-    let error = [".hint(", "message =", "message:", "preflight("].iter().any(|call| called.trim_end().ends_with(call));
-    both && !error
 }
 
 /// The text of a literal.
@@ -174,16 +163,15 @@ fn unescaped(literal: &str) -> String {
 }
 
 /// All code that is no test.
-pub fn collect(folder: &Path, files: &mut Vec<(String, String)>) {
+pub fn collect(folder: &Path, except: &[&str], files: &mut Vec<(String, String)>) {
     for entry in fs::read_dir(folder).unwrap() {
         let path = entry.unwrap().path();
         let name = path.strip_prefix(env!("CARGO_MANIFEST_DIR")).unwrap().to_str().unwrap().to_owned();
-        if path.file_stem().is_some_and(|stem| stem == "tests") || PASSED_OVER.iter().any(|over| name.starts_with(over))
-        {
+        if path.file_stem().is_some_and(|stem| stem == "tests") || except.iter().any(|over| name.starts_with(over)) {
             continue;
         }
         if path.is_dir() {
-            collect(&path, files);
+            collect(&path, except, files);
         } else if name.ends_with(".rs") {
             let text = fs::read_to_string(path).unwrap();
             files.push((name, text.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default().to_owned()));

@@ -1,35 +1,34 @@
 //! What a plan does to an application and its data, in a few lines for the approver. Every line follows from the plan.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
 
 use serde_json::{Value, json};
 
-use super::certificate::Certificate;
 use crate::application::answers::default_of;
 use crate::application::fill::KnownSettings;
 use crate::application::{Back, VersionRecord};
 use crate::install::application::{Resized, of_chart};
-use crate::install::certs::read_pem;
+use crate::install::certs::{Pair, read_pem};
 use crate::language::Language;
 use crate::ledger::{Action, Ledger, Plan, Version};
 use crate::plan::application::keys;
-use crate::{printable, quantity};
+use crate::{printable, quantity, say};
 
 /// Lines in one language. A saved plan has English ones, because it is compared with another plan later.
 struct Lines(Language, String);
 
 impl Lines {
-    fn add(&mut self, english: String, chinese: String) {
-        self.1 += &if self.0 == Language::Chinese { chinese } else { english };
-        self.1.push('\n');
+    fn add(&mut self, line: String) {
+        self.1 += &(line + "\n");
     }
 }
 
-/// Adds a line in the language of `lines`.
-macro_rules! say {
-    ($english:literal, $chinese:literal, $lines:expr) => {
-        $lines.add(format!($english), format!($chinese))
-    };
+/// A certificate, and where it is from.
+pub struct Certificate {
+    pub pair: Pair,
+    /// The file of kk's CA, which clients must trust; `None` for the site's own certificate.
+    pub ca: Option<PathBuf>,
 }
 
 /// What a deployment brings besides its plan.
@@ -49,17 +48,13 @@ pub fn deployment(language: Language, name: &str, ledger: &Ledger, plan: &Plan, 
     let (version, previous) = (&record.application.version, ledger.current().map(|current| &current.version.record));
     match previous.map(|previous| &previous.application.version) {
         Some(from) if ledger.removed => {
-            say!("{name} {version}, on the kept data of {from}", "{name} {version}，使用 {from} 保留的数据", lines)
+            lines.add(say!(in lines.0, "{name} {version}, on the kept data of {from}", name, version, from))
         }
-        Some(from) => say!("{name} {from} → {version}", "{name} {from} → {version}", lines),
+        Some(from) => lines.add(format!("{name} {from} → {version}")),
         None if ledger.data.exists && ledger.data.newest().is_none() => {
-            say!(
-                "{name} {version}, on kept data of an UNKNOWN version",
-                "{name} {version}，使用保留的数据，其版本未知",
-                lines
-            );
+            lines.add(say!(in lines.0, "{name} {version}, on kept data of an UNKNOWN version", name, version));
         }
-        None => say!("{name} {version}, new at this site", "{name} {version}，首次安装", lines),
+        None => lines.add(say!(in lines.0, "{name} {version}, new at this site", name, version)),
     }
     components(&mut lines, name, ledger.current().filter(|_| !ledger.removed).map(|current| &*current.version), new);
     extras.certificate.into_iter().for_each(|new| certificate(&mut lines, new));
@@ -125,25 +120,25 @@ fn components(lines: &mut Lines, name: &str, previous: Option<&Version>, version
     for part in before.keys().chain(now.keys()).collect::<BTreeSet<_>>() {
         let chart = part.strip_prefix("chart/").zip(previous);
         match (before.get(part), now.get(part)) {
-            (None, Some((new, _))) => say!("  new      {part}: {new}", "  新增 {part}: {new}", lines),
+            (None, Some((new, _))) => lines.add(say!(in lines.0, "  new      {part}: {new}", part, new)),
             (Some(_), None) if chart.is_some() || !(part.contains('/') || part == "https") => {
-                say!("  removed  {part}; its volumes are kept", "  移除 {part}，保留它的卷", lines);
+                lines.add(say!(in lines.0, "  removed  {part}; its volumes are kept", part));
             }
-            (Some(_), None) => say!("  removed  {part}", "  移除 {part}", lines),
+            (Some(_), None) => lines.add(say!(in lines.0, "  removed  {part}", part)),
             (Some((_, old)), Some((_, new))) if old != new => fields(lines, part, old, new),
             _ if chart.is_some_and(|(chart, previous)| digest(previous, chart) != digest(version, chart)) => {
-                say!("  changed  {part}: its values or templates", "  变更 {part}: values 或模板", lines);
+                lines.add(say!(in lines.0, "  changed  {part}: its values or templates", part));
             }
             _ => same += 1,
         }
     }
     for (path, digest) in version.files.iter().filter(|(path, _)| **path != version.record.application.notes) {
         if previous.and_then(|previous| previous.files.get(path)).is_some_and(|old| old != digest) {
-            say!("  changed  the file {path}", "  变更 文件 {path}", lines);
+            lines.add(say!(in lines.0, "  changed  the file {path}", path));
         }
     }
     if same > 0 {
-        say!("  same     images and fields of {same} others", "  不变 其他 {same} 个组件的镜像和字段", lines);
+        lines.add(say!(in lines.0, "  same     images and fields of {same} others", same));
     }
 }
 
@@ -152,7 +147,7 @@ fn fields(lines: &mut Lines, part: &str, old: &Fields, new: &Fields) {
         let shown = |fields: &Fields| fields.get(field).map_or_else(|| "-".to_owned(), |value| printable::value(value));
         if old.get(field) != new.get(field) {
             let (old, new) = (shown(old), shown(new));
-            say!("  changed  {part} {field}: {old} → {new}", "  变更 {part} {field}: {old} → {new}", lines);
+            lines.add(say!(in lines.0, "  changed  {part} {field}: {old} → {new}", part, field, old, new));
         }
     }
 }
@@ -162,19 +157,13 @@ fn certificate(lines: &mut Lines, certificate: &Certificate) {
         // A saved plan is compared with this text, and a dry run issues another certificate.
         Some(ca) => {
             let ca = ca.display();
-            say!(
-                "  https    a new certificate from kk's CA; clients must trust {ca}",
-                "  HTTPS 由 kk 的 CA 签发新证书；客户端需要信任 {ca}",
-                lines
-            );
+            lines.add(say!(in lines.0, "  https    a new certificate from kk's CA; clients must trust {ca}", ca));
         }
         None => {
             let read = read_pem(&certificate.pair.certificate).ok();
             let (issuer, end) = read.map(|read| (read.issuer, quantity::moment(read.not_after))).unwrap_or_default();
-            say!(
-                "  https    the site's certificate from {issuer}, valid until {end}",
-                "  HTTPS 使用现场的证书，签发者 {issuer}，有效期至 {end}",
-                lines
+            lines.add(
+                say!(in lines.0, "  https    the site's certificate from {issuer}, valid until {end}", issuer, end),
             );
         }
     }
@@ -183,11 +172,7 @@ fn certificate(lines: &mut Lines, certificate: &Certificate) {
 fn settings(lines: &mut Lines, name: &str, previous: &VersionRecord, record: &VersionRecord) {
     for Resized { name, from, to, .. } in Resized::between(name, previous, record) {
         let (from, to) = (from.size, to.size);
-        say!(
-            "  volume   {name}: {from} → {to}; it cannot shrink again",
-            "  卷 {name}: {from} → {to}，之后不能缩小",
-            lines
-        );
+        lines.add(say!(in lines.0, "  volume   {name}: {from} → {to}; it cannot shrink again", name, from, to));
     }
     for setting in &record.application.settings {
         let value = |record: &VersionRecord| record.answers.get(&setting.name).map(|value| printable::value(value));
@@ -195,22 +180,14 @@ fn settings(lines: &mut Lines, name: &str, previous: &VersionRecord, record: &Ve
         let name = &setting.name;
         match (value(previous), value(record), former.and_then(default_of).zip(default_of(setting))) {
             (Some(old), Some(new), _) if old != new => {
-                say!("  setting  {name}: {old:?} → {new:?}", "  设置 {name}: {old:?} → {new:?}", lines)
+                lines.add(say!(in lines.0, "  setting  {name}: {old} → {new}", name, old = format!("{old:?}"), new = format!("{new:?}")))
             }
-            (_, Some(here), Some((old, new))) if old != new => say!(
-                "  default  {name}: the vendor has changed it from {old:?} to {new:?}; here it is {here:?}",
-                "  默认值 {name}: 供应商把它从 {old:?} 改为 {new:?}；本现场的值是 {here:?}",
-                lines
-            ),
+            (_, Some(here), Some((old, new))) if old != new => lines.add(say!(in lines.0, "  default  {name}: the vendor has changed it from {old} to {new}; here it is {here}", name, old = format!("{old:?}"), new = format!("{new:?}"), here = format!("{here:?}"))),
             _ => {}
         }
     }
     if previous.secret != record.secret {
-        say!(
-            "  secrets  have changed; the pods that use them restart",
-            "  机密设置有变化，使用它们的 Pod 会重启",
-            lines
-        );
+        lines.add(say!(in lines.0, "  secrets  have changed; the pods that use them restart"));
     }
 }
 
@@ -224,48 +201,26 @@ fn data(lines: &mut Lines, plan: &Plan, previous: Option<&VersionRecord>, record
             .take(plan.version.as_ref().map_or(1, |one| one.dumps.len().max(1))),
     );
     match (plan.migration(), backup.is_empty()) {
-        (Some(_), true) => say!("  migrate  WITHOUT A BACKUP", "  数据迁移 不备份！", lines),
-        (Some(_), false) => say!("  migrate  after a backup of {backup}", "  数据迁移 先备份 {backup}", lines),
-        (None, false) => {
-            say!("  backup   of {backup}, before the stores change", "  备份 变更数据存储之前先备份 {backup}", lines)
-        }
+        (Some(_), true) => lines.add(say!(in lines.0, "  migrate  WITHOUT A BACKUP")),
+        (Some(_), false) => lines.add(say!(in lines.0, "  migrate  after a backup of {backup}", backup)),
+        (None, false) => lines.add(say!(in lines.0, "  backup   of {backup}, before the stores change", backup)),
         (None, true) => {}
     }
     if plan.stops_services() {
-        say!(
-            "  downtime the services are stopped until the new version starts",
-            "  停机 服务会停止，直到新版本启动",
-            lines
-        );
+        lines.add(say!(in lines.0, "  downtime the services are stopped until the new version starts"));
     }
     let spec = &record.application;
     let unproven = previous
         .is_some_and(|previous| previous.application.migrate.is_some() && previous.application.version != spec.version);
     match plan.migration() {
-        Some(Back::Compatible) => say!(
-            "  rollback the previous version works with the new data",
-            "  回滚方式 旧版本可以直接使用新数据",
-            lines
-        ),
-        Some(Back::Command) => say!(
-            "  rollback a command of the new version undoes the migration",
-            "  回滚方式 由新版本的命令撤销迁移",
-            lines
-        ),
-        Some(Back::Restore) => say!(
-            "  rollback the backup is restored; later writes are then only in a safety copy",
-            "  回滚方式 恢复备份；此后写入的数据只保留在安全副本中",
-            lines
-        ),
+        Some(Back::Compatible) => lines.add(say!(in lines.0, "  rollback the previous version works with the new data")),
+        Some(Back::Command) => lines.add(say!(in lines.0, "  rollback a command of the new version undoes the migration")),
+        Some(Back::Restore) => lines.add(say!(in lines.0, "  rollback the backup is restored; later writes are then only in a safety copy")),
         Some(Back::Never) => {
-            say!("  rollback IS NOT POSSIBLE once the migration has started", "  回滚方式 迁移开始后无法回滚！", lines)
+            lines.add(say!(in lines.0, "  rollback IS NOT POSSIBLE once the migration has started"))
         }
         None if unproven && spec.migrate.is_none() && spec.upgrades_from.is_empty() && spec.data_version.is_none() => {
-            say!(
-                "  warning  this version has no migration: if you skip a release that has one, deploy that first",
-                "  注意 此版本没有数据迁移：如果跳过了带迁移的版本，请先部署那个版本",
-                lines
-            )
+            lines.add(say!(in lines.0, "  warning  this version has no migration: if you skip a release that has one, deploy that first"))
         }
         None => {}
     }
@@ -276,33 +231,23 @@ fn effects(lines: &mut Lines, plan: &Plan) {
     for action in &plan.actions {
         match action {
             Action::ChangeSecret { setting, by: Some(_), .. } => {
-                say!(
-                    "  password {setting} is changed in the store, by the vendor's command",
-                    "  密码 用供应商的命令在数据存储中修改 {setting}",
-                    lines
+                lines.add(
+                    say!(in lines.0, "  password {setting} is changed in the store, by the vendor's command", setting),
                 );
             }
             Action::DeleteBackup(backup) if backup.complete => {
                 let (id, time) = (&backup.id, quantity::moment(backup.taken));
-                say!("  delete   the old backup {id} of {time}", "  删除 {time} 的旧备份 {id}", lines);
+                lines.add(say!(in lines.0, "  delete   the old backup {id} of {time}", id, time));
             }
             Action::ReplaceVolumes { claims, .. } => {
                 let claims = claims.join(", ");
-                say!(
-                    "  replace  the lost volumes {claims} by empty ones",
-                    "  替换 用空卷替换已丢失的卷 {claims}",
-                    lines
-                );
+                lines.add(say!(in lines.0, "  replace  the lost volumes {claims} by empty ones", claims));
             }
             _ => {}
         }
     }
     if plan.keeps_stores {
-        say!(
-            "  stores   keep their newer image, which has already run on their volumes",
-            "  数据存储 保留较新的镜像，因为它已在这些卷上运行过",
-            lines
-        );
+        lines.add(say!(in lines.0, "  stores   keep their newer image, which has already run on their volumes"));
     }
 }
 
@@ -311,39 +256,29 @@ pub fn return_to(name: &str, ledger: &Ledger, plan: &Plan) -> String {
     let mut lines = Lines(Language::spoken(), String::new());
     let from = ledger.versions().next().map_or("", |version| version.name());
     match plan.version.as_ref().map(|version| version.name()) {
-        Some(to) if to != from => say!("{name} {from} → {to}", "{name} {from} → {to}", lines),
-        _ => say!("{name} {from}", "{name} {from}", lines),
+        Some(to) if to != from => lines.add(format!("{name} {from} → {to}")),
+        _ => lines.add(format!("{name} {from}")),
     }
     effects(&mut lines, plan);
     let copied = keys(plan.backs_up());
     if let Some(backup) = plan.restores() {
         let (parts, id, time) = (keys(backup.parts()), &backup.id, quantity::moment(backup.taken));
-        say!(
-            "  restore  {parts} from the backup {id} of {time}; later writes are no longer in the application",
-            "  恢复 用 {time} 的备份 {id} 恢复 {parts}；此后写入的数据将不在应用中",
-            lines
-        );
+        lines.add(say!(in lines.0, "  restore  {parts} from the backup {id} of {time}; later writes are no longer in the application", parts, id, time));
     } else if plan.actions.iter().any(|action| matches!(action, Action::Revert { .. })) {
-        say!("  data     a command of {from} undoes its migration", "  数据 由 {from} 的命令撤销迁移", lines);
+        lines.add(say!(in lines.0, "  data     a command of {from} undoes its migration", from));
     } else {
-        say!("  data     stays as it is", "  数据 保持不变", lines);
+        lines.add(say!(in lines.0, "  data     stays as it is"));
     }
     if !copied.is_empty() {
-        say!(
-            "  copy     of the current {copied} is taken first, and kept until you delete it",
-            "  副本 先为当前的 {copied} 保存安全副本，直到手动删除",
-            lines
+        lines.add(
+            say!(in lines.0, "  copy     of the current {copied} is taken first, and kept until you delete it", copied),
         );
     }
     if plan.migration().is_some() {
-        say!(
-            "  migrate  the restored data to the deployed version",
-            "  数据迁移 把恢复的数据迁移到当前部署的版本",
-            lines
-        );
+        lines.add(say!(in lines.0, "  migrate  the restored data to the deployed version"));
     }
     if plan.stops_services() {
-        say!("  downtime the services are stopped meanwhile", "  停机 在此期间服务会停止", lines);
+        lines.add(say!(in lines.0, "  downtime the services are stopped meanwhile"));
     }
     lines.1
 }
