@@ -19,6 +19,7 @@ pub mod application;
 pub mod backup;
 pub mod bundle;
 pub mod catalog;
+pub mod change;
 pub mod chart;
 pub mod cli;
 pub mod cluster;

@@ -4,6 +4,7 @@
 //! They share a process, so none changes its environment, its directory, its umask or what it does upon signals: that is done in
 //! processes that a test starts.
 
+mod change;
 mod cli;
 mod common;
 mod config;

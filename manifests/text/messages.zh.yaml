@@ -3626,8 +3626,8 @@ words:
   "journal": 执行记录
 
 texts:
-  # cli/addon
-  "nothing would change": "没有需要改动的内容"
+  # change/approval
+  "nothing was changed": "没有做任何改动"
   # cli/app/config
   "{path} answers all questions.": "{path} 已回答全部问题。"
   "{path} has {new} new settings.": "{path} 新增了 {new} 项设置。"
@@ -3674,6 +3674,8 @@ texts:
   "did you mean {close}?": "是不是想写 {close}？"
   "usage: {usage}": "用法：{usage}"
   "--help explains the command": "加 --help 查看说明"
+  # cli/cri
+  "The chosen nodes now run their pods in containerd.": "所选节点已改用 containerd 运行 Pod。"
   # cli/key
   "{private} is the private key: keep it secret, and keep a backup\n{public} is the public key for sites:\n{line}": "{private} 是私钥：请妥善保密，并做好备份\n{public} 是公钥，供现场使用：\n{line}"
   "{path}: {by} endorses {key}": "{path}: {by} 为 {key} 背书"
@@ -3714,10 +3716,12 @@ texts:
   "an advisory cannot be evaluated": "有公告无法评估"
   "{reason} ({detail})": "{reason}（{detail}）"
   "{reason} ({detail}; {more} more)": "{reason}（{detail}；另有 {more} 项）"
+  # jobs/adopt
+  "Adopt cluster {name} with {nodes} nodes? etcd members are moved one by one; pods keep running.": "纳管有 {nodes} 个节点的集群 {name} 吗？etcd 成员逐个切换，Pod 继续运行。"
   # jobs/app/backups
   "Delete it?": "确定删除吗？"
-  "This deletes the backup {id} of {name} permanently.\n": "将永久删除 {name} 的备份 {id}。\n"
   "A rollback from {version} can then no longer restore the data.\n": "之后从 {version} 回滚时将无法恢复数据。\n"
+  "This deletes the backup {id} of {name} permanently.\n": "将永久删除 {name} 的备份 {id}。\n"
   "This deletes {location} permanently.\n": "将永久删除 {location}。\n"
   # jobs/app/config
   "# Answers of this site for {name} {version}\n": "# 本现场对 {name} {version} 的回答\n"
@@ -3736,20 +3740,64 @@ texts:
   "Restore it?": "确定恢复吗？"
   # jobs/app/rollback
   "Roll back?": "确定回滚吗？"
+  # jobs/app/schedule
+  "This installs the backup schedule of {name} on {host}, and takes a backup there.\n": "将在 {host} 上安装 {name} 的定时备份，并在那里执行一次备份。\n"
   # jobs/app/set
   "Apply the settings?": "确定应用这些设置吗？"
+  # jobs/certs/renew
+  "No certificate of cluster {name} needs renewal. Services that still use an older certificate are restarted, one host at a time. Continue?": "集群 {name} 没有需要续期的证书。仍在使用旧证书的服务会逐台重启。继续吗？"
+  "These certificates of cluster {name} are renewed:\n{list}\nThe services that use them are restarted: etcd members and control planes one by one, kubelets and the registry too. Pods keep running.\nRenew them?": "将续期集群 {name} 的这些证书：\n{list}\n使用它们的服务会重启：etcd 成员和控制平面逐台重启，kubelet 和镜像仓库也会重启。Pod 继续运行。\n确定续期吗？"
+  # jobs/certs/rotate
+  "The rotation of {list} continues with {pass}.": "继续更换 {list}，从这一轮开始：{pass}。"
+  "These CAs of cluster {name} are replaced: {list}.": "将更换集群 {name} 的这些 CA：{list}。"
+  "Pods keep running.": "Pod 继续运行。"
+  "All Deployments, DaemonSets and StatefulSets restart their pods in a rolling update, and kk waits for them. You must restart pods of Jobs, of paused Deployments and of workloads that update OnDelete, and pods without a controller.": "所有 Deployment、DaemonSet 和 StatefulSet 会滚动重启 Pod，并等待完成。以下 Pod 需要你自行重启：Job 的、已暂停的 Deployment 的、更新策略为 OnDelete 的，以及没有控制器管理的。"
+  "The cluster's own pods are restarted. The command ends after the first pass, so that you can restart yours.": "只重启集群自身的 Pod；第一轮之后命令结束，由你重启业务 Pod。"
+  "{first}\nAll certificates that they signed are replaced. Each of three passes restarts etcd members and control planes one by one, and kubelets. {pods}\nOther kubeconfigs of this cluster stop working at the end.\nReplace them?": "{first}\n由它们签发的证书会全部重新签发。每一轮都会逐台重启 etcd 成员和控制平面，并重启 kubelet。{pods}\n完成后，其他人手中的 kubeconfig 会失效。\n确定更换吗？"
   # jobs/create/config/from_cluster
   "# Written from a running cluster. Check the logins of all hosts before you use it: the API does not know them.\n# A line that begins with # and no space after it is a field with its default.\n#\n#   kk config view -f FILE     shows this file with every default filled in\n#   kk adopt -f FILE -a BUNDLE     adopts the cluster\n": "# 根据正在运行的集群生成。API 里没有主机的登录信息，使用前请逐台检查。\n# # 后面没有空格的行是带默认值的字段。\n#\n#   kk config view -f FILE     查看补全默认值之后的内容\n#   kk adopt -f FILE -a BUNDLE     纳管这个集群\n"
   # jobs/create/newcomers
   "Install cluster {name} on this machine?": "在本机安装集群 {name} 吗？"
+  "Install cluster {name} on {hosts} hosts?": "在 {hosts} 台主机上安装集群 {name} 吗？"
+  "Every host is already in cluster {name}. Update all {hosts} hosts?": "所有主机都已在集群 {name} 中。按集群配置文件更新全部 {hosts} 台主机吗？"
+  "Add {new} to cluster {name}?": "把 {new} 加入集群 {name} 吗？"
   # jobs/create/this_machine
-  "Wrote {FILE}: Kubernetes {version} on this machine, {name} at {address}. To install with other settings, edit it and run the command again.": "已写入 {FILE}：在本机 {name}（{address}）上安装 Kubernetes {version}。如需使用其他设置，请编辑该文件后重新运行此命令。"
-  "Kubernetes {version} on this machine, {name} at {address}. Without --dry-run, kk writes {FILE} for it.": "在本机 {name}（{address}）上安装 Kubernetes {version}。不带 --dry-run 运行时会写入 {FILE}。"
+  "Wrote {file}: Kubernetes {version} on this machine, {name} at {address}. To install with other settings, edit it and run the command again.": "已写入 {file}：在本机 {name}（{address}）上安装 Kubernetes {version}。如需使用其他设置，请编辑该文件后重新运行此命令。"
+  "Kubernetes {version} on this machine, {name} at {address}. Without --dry-run, kk writes {file} for it.": "在本机 {name}（{address}）上安装 Kubernetes {version}。不带 --dry-run 运行时会写入 {file}。"
   "The bundle has no monitoring. kk create manifest --with-addons monitoring packs it.": "制品包中没有监控组件。可用 kk create manifest --with-addons monitoring 打包。"
+  # jobs/cri
+  "This moves these nodes from Docker to containerd, one by one: {nodes}\n  each node is drained, and its pods are created again\n  Docker is removed with its images\nMigrate them?": "将把这些节点逐台从 Docker 迁移到 containerd：{nodes}\n  每个节点会先排空，它的容器会重新创建，Docker 和其中的镜像会被删除\n确定迁移吗？"
+  # jobs/delete/cluster
+  "  the snapshots of etcd in {backups} on {members}\n  the registry with all its images on {registries}": "  {members} 上 {backups} 里的 etcd 快照\n  {registries} 上的镜像仓库及其全部镜像"
+  "Snapshots of etcd stay in {backups} on {members}.": "{members} 上 {backups} 里的 etcd 快照会保留。"
+  "This removes cluster {name} permanently:\n  Kubernetes, containerd and every pod on {nodes}\n  etcd with all its data on {members}\n{rest}\nDelete it?": "将彻底删除集群 {name}：\n  {nodes} 上的 Kubernetes、containerd 和全部 Pod\n  {members} 上的 etcd 及其全部数据\n{rest}\n确定删除吗？"
   # jobs/delete/node
-  "{name} is no longer in the cluster. Remove it from {file} now:\n": "{name} 已不在集群中。请马上从 {file} 中删除：\n"
-  "Until then, kk create cluster and kk add nodes would add it again.": "否则下次执行 kk create cluster 或 kk add nodes，它又会加入集群。"
-  "\nIf {name} ever starts again, it does not know that it was removed: run kk delete node {name} again, without --gone, before you remove its lines.": "\n{name} 如果以后又开机，它并不知道自己已被移除：请先不加 --gone 再执行一次 kk delete node {name}，然后再删除这些行。"
+  "  nothing is changed on the host itself, because it is lost": "  主机已经无法使用，不在它上面执行任何操作"
+  "  its pods move to other nodes; their data on this node is lost\n  Kubernetes, containerd and etcd are removed from it with their data": "  它的 Pod 会迁移到其他节点，保存在本机的数据会丢失\n  删除它上面的 Kubernetes、containerd 和 etcd，以及它们的数据"
+  "This removes {host} ({roles}) from cluster {name}:\n{effects}\nDelete it?": "将从集群 {name} 移除 {host}（{roles}）：\n{effects}\n确定移除吗？"
+  # jobs/delete/registry
+  "All its images are deleted, also those that others pushed: {data}.": "全部镜像都会删除，包括其他人推送的：{data}。"
+  "Its images stay in {data}; kk init registry uses them again.": "镜像保留在 {data}，执行 kk init registry 后可以继续使用。"
+  "This removes the registry on {hosts}.\n{images}\nNodes cannot pull images until there is a registry again. Delete it?": "将删除 {hosts} 上的镜像仓库。\n{images}\n重新安装镜像仓库之前，节点无法拉取镜像。确定删除吗？"
+  # jobs/etcd/restore
+  "of {time} from {member}, revision {revision}, {keys} keys": "{time} 取自 {member}，revision {revision}，{keys} 个键"
+  "of an unknown time: it has no description beside it": "创建时间未知：快照旁边没有说明文件"
+  "No etcd member is healthy now.": "目前没有健康的 etcd 成员。"
+  "etcd WORKS now on {hosts}, at revision {revision}.": "注意：{hosts} 上的 etcd 目前工作正常，revision 为 {revision}。"
+  "This restores cluster {name} from the snapshot {file}\n  {origin}, {size}\nAll changes in Kubernetes since then are lost: objects, their status, Secrets, signed certificates.\n  {now}\nThe control plane on {control} and etcd on {members} are down during the restore; pods keep running.\nThe old data is kept on the hosts, as {data}.before-restore-{time}, or within it where it is a mount point.\nRestore it?": "将把集群 {name} 恢复到快照 {file}\n  {origin}，{size}\n快照之后 Kubernetes 的所有改动都会丢失，包括对象、Secret 和已签发的证书。\n  {now}\n恢复期间，{control} 上的控制平面和 {members} 上的 etcd 停止服务，Pod 继续运行。旧数据保留在主机的 {data}.before-restore-{time}；如果数据目录是挂载点，则保留在它里面。\n确定恢复吗？"
+  # jobs/init
+  "Prepare the operating systems of all hosts of cluster {name}?": "配置集群 {name} 所有主机的操作系统吗？"
+  "Install the registry of cluster {name} on {hosts}, and push the bundle's images into it?": "在 {hosts} 上安装集群 {name} 的镜像仓库，并推送制品包里的镜像吗？"
+  "Install the registry of cluster {name} on {hosts}?": "在 {hosts} 上安装集群 {name} 的镜像仓库吗？"
+  # jobs/move_cluster
+  "etcd continues with the data of {lead}, which is the newest; {others} join it again, and their former data is kept.\n": "etcd 以 {lead} 的数据为准（它的数据最新），{others} 作为新成员重新加入，原有数据保留在这些主机上。\n"
+  "This gives cluster {name} the addresses that {file} has for its {count} hosts.\n{etcd}Control planes, kubelets and pods in the network of the hosts restart. All data is kept.\nContinue?": "将按 {file} 中的新地址更新集群 {name} 的 {count} 台主机。\n{etcd}控制平面、kubelet 和使用主机网络的 Pod 会重启，所有数据都会保留。\n继续吗？"
+  # jobs/registry/backup
+  "This replaces the registry on {name} by the backup in {place}.\nImages, projects and accounts that came after the backup are lost. The registry is stopped meanwhile. Restore it?": "将用 {place} 中的备份替换 {name} 上的镜像仓库。\n备份之后新增的镜像、项目和账号都会丢失。恢复期间镜像仓库停止服务。确定恢复吗？"
+  # jobs/registry/repair
+  "These images are incomplete in the registry:\n  {images}\nPush them again?": "镜像仓库中的这些镜像不完整：\n  {images}\n重新推送吗？"
+  # jobs/upgrade/texts
+  "This upgrades cluster {name}: {releases}\n  before each release, images are placed on all nodes and a snapshot of etcd is fetched\n  control planes are upgraded one by one, then workers in batches; each node is drained first\nUpgrade it?": "将升级集群 {name}：{releases}\n  每升一个次版本之前，先把镜像放到所有节点，并取回一份 etcd 快照\n  控制平面逐台升级，然后分批升级工作节点，期间它们的 Pod 会迁移到其他节点\n确定升级吗？"
   # plan/preview
   "Plan for cluster {cluster}: {stages} stages, {steps} steps on {hosts} hosts; {differing} of {all} parts would change\n": "集群 {cluster} 的计划: {hosts} 台主机，{stages} 个阶段，{steps} 个步骤；共 {all} 项，其中 {differing} 项会改变\n"
   "after {after}": "在 {after} 之后"
@@ -3789,12 +3837,10 @@ texts:
   "  copy     of the current {copied} is taken first, and kept until you delete it": "  副本 先为当前的 {copied} 保存安全副本，直到手动删除"
   "  migrate  the restored data to the deployed version": "  数据迁移 把恢复的数据迁移到当前部署的版本"
   "  downtime the services are stopped meanwhile": "  停机 在此期间服务会停止"
-  # site/change
-  "{text}\nThis plan is saved in {file}; --plan {file} runs it.\n": "{text}\n计划已保存到 {file}；用 --plan {file} 执行。\n"
-  "nothing was changed": "没有做任何改动"
   # site/facts
   "{count} checks failed; no host was changed": "{count} 项检查不通过，没有改动任何主机"
   # ui/addon
+  "nothing would change": "没有需要改动的内容"
   ". ": "。"
   # ui/artifact
   "{images} images and {components} binaries of the artifact are in the cache.": "制品中的 {images} 个镜像和 {components} 个程序已在缓存中。"
@@ -3891,6 +3937,27 @@ texts:
   "It is fixed in {fix}. Please upgrade.\n": "{fix} 已修复该问题，请升级。\n"
   "No release is known to fix it yet. You will hear from us.\n": "目前还没有确认已修复该问题的版本，我们会另行通知。\n"
   "Our information is old. Please send a new receipt (kk receipt), also if you have upgraded since.\n": "我们掌握的信息较旧。请重新出具回执（kk receipt），已经升级的现场也请出具。\n"
+  # ui/outcome
+  "\nThis plan is saved in {file}; --plan {file} runs it.": "\n计划已保存到 {file}；用 --plan {file} 执行。"
+  "nodes cannot be listed: {error}\n": "无法列出节点：{error}\n"
+  "\nkubeconfig   {kubeconfig}\nshow nodes   kubectl --kubeconfig {kubeconfig} get nodes\n": "\nkubeconfig  {kubeconfig}\n查看节点    kubectl --kubeconfig {kubeconfig} get nodes\n"
+  "show state   kk status -f {file}\n": "查看状态    kk status -f {file}\n"
+  "monitoring   {monitoring}, as admin with the password in {password}\n": "监控        {monitoring} （用户名 admin，密码在 {password}）\n"
+  "web console  {console}{query}, with the same login\n": "管理界面    {console}{query} （用户名和密码同监控）\n"
+  "read only    as viewer, with the password in monitoring-viewer.password beside it\ncertificate  browsers warn of it until they trust {ca}\n": "只读用户    viewer，密码在同一目录的 monitoring-viewer.password\n证书        浏览器会提示证书不受信任，导入 {ca} 后不再提示\n"
+  "\nThese addons still have the former addresses. An update needs the bundle:\n": "\n这些 addon 仍在使用旧地址，更新它们需要制品包：\n"
+  "continue     kk create cluster {files}\n": "继续安装    kk create cluster {files}\n"
+  " at {address}": "，地址 {address}"
+  ", account {account}": "，账号 {account}"
+  "registry     {name}\n": "镜像仓库    {name}\n"
+  "CA           {ca}\n": "CA          {ca}\n"
+  "push images  kk artifact images push {files}\n": "推送镜像    kk artifact images push {files}\n"
+  "nodes        pull on port {port}, with an account that cannot push\n": "节点        用只读账号从端口 {port} 拉取镜像\n"
+  "The cluster is adopted. Show the differences to {file}, then apply them:\n\nkk apply {files} --dry-run\nkk apply {files}": "集群已纳管。请先查看与 {file} 的差异，再应用：\n\nkk apply {files} --dry-run\nkk apply {files}"
+  "{name} is no longer in the cluster. Remove it from {file} now:\n": "{name} 已不在集群中。请马上从 {file} 中删除：\n"
+  "Until then, kk create cluster and kk add nodes would add it again.": "否则下次执行 kk create cluster 或 kk add nodes，它又会加入集群。"
+  "\nIf {name} ever starts again, it does not know that it was removed: run kk delete node {name} again, without --gone, before you remove its lines.": "\n{name} 如果以后又开机，它并不知道自己已被移除：请先不加 --gone 再执行一次 kk delete node {name}，然后再删除这些行。"
+  "etcd is restored, and the cluster is ready.\nThe old data is on the members' hosts as {data}.before-restore-{time}, or as before-restore-{time} in {data} where that is a mount point. Remove it when you no longer need it.": "etcd 已恢复，集群已就绪。\n旧数据保留在各成员主机的 {data}.before-restore-{time}；如果 {data} 是挂载点，则在其中的 before-restore-{time}。不再需要时请删除。"
   # ui/precheck
   "\n\n-  not installed; what the cluster needs of it is named below as missing": "\n\n-  未安装；集群必需而缺少的程序会在下面列出"
   "warning:": "警告:"

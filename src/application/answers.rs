@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use super::fill::{KnownSettings, NAME};
 use super::kind::{ApplicationSpec, Setting, SettingType};
-use crate::language::Language;
+use crate::language::{Language, message_in};
 use crate::yaml::{self, Diagnostics, ParsedFile, Problem, YamlPath};
 
 /// The answers that name the site's certificate and its key, for an application with HTTPS.

@@ -2,8 +2,8 @@
 
 use clap::Subcommand;
 
+use super::change::{ChangeFlags, PeersFlag};
 use super::create::cluster::{InstallFlags, install};
-use super::hosts::{ChangeFlags, PeersFlag};
 use crate::error::JobError;
 use crate::jobs::create::cluster::InstallVerb;
 

@@ -2,14 +2,14 @@
 
 use clap::Subcommand;
 
-use super::create::cluster::{InstallFlags, tell};
-use super::hosts::{ChangeFlags, ClusterChangeFlags, LookFlags};
+use super::change::{ChangeFlags, ClusterChangeFlags};
+use super::create::cluster::InstallFlags;
+use super::hosts::LookFlags;
 use super::{Context, OutputFlag};
+use crate::change::Driver;
 use crate::error::JobError;
-use crate::jobs::addon::remove_rollback::{self, AddonOptions, AddonOutcome};
-use crate::jobs::addon::{apply, list};
-use crate::run::Command;
-use crate::{preset, say, ui};
+use crate::jobs::addon::{apply, list, remove_rollback};
+use crate::{preset, ui};
 
 /// Install, compare, roll back and remove addons
 #[derive(Subcommand, Debug)]
@@ -46,10 +46,7 @@ fn list(args: AddonListArgs) -> Result<(), JobError> {
     let context = Context::new(args.look.output.output)?;
     let options = list::AddonListOptions { cluster_file: args.look.filename, connect: args.look.hosts.into_options() };
     let rows = context.runtime.block_on(list::run(&options))?;
-    match context.json() {
-        true => ui::print_json(&rows),
-        false => ui::print_line(&ui::addons(&rows)),
-    }
+    context.print(&rows, |rows| ui::addons(rows))
 }
 
 /// List the addons that kk can install by name
@@ -82,13 +79,12 @@ pub struct AddonDiffArgs {
 }
 
 fn diff(args: AddonDiffArgs) -> Result<(), JobError> {
-    let context = Context::new(args.which.change.output.output)?;
-    let options = args.which.what.into_options(args.which.change.into_change());
-    let text = context.runtime.block_on(apply::diff(options, &args.which.names, context.events.clone()))?;
-    match text.is_empty() {
-        true => ui::print_line(&say!("nothing would change")),
-        false => ui::print_line(text.trim_end()),
-    }
+    let AddonFlags { names, what, change } = args.which;
+    let (change, options) = (change.start()?.skipping(what.how.skip), what.into_options());
+    change.run_and_print(
+        async |driver| apply::diff(driver, &options, &names).await,
+        |found| ui::addon_differences(&found),
+    )
 }
 
 /// Install or update the addons of the cluster file
@@ -114,10 +110,10 @@ pub struct AddonFlags {
 }
 
 fn apply(args: AddonApplyArgs) -> Result<(), JobError> {
-    let context = Context::new(args.which.change.output.output)?;
-    let options = args.which.what.into_options(args.which.change.into_change());
-    let outcome = context.runtime.block_on(apply::run(options, &args.which.names, context.events.clone()))?;
-    tell(&context, Command::AddonApply, &outcome)
+    let AddonFlags { names, what, change } = args.which;
+    let (change, options) = (change.start()?.skipping(what.how.skip), what.into_options());
+    let job = async |driver: &Driver| apply::run(driver, &options, &names).await;
+    change.run_and_print(job, |pages| pages.as_ref().map(ui::outcome::web_pages).unwrap_or_default())
 }
 
 /// Roll an addon back to its previous release
@@ -133,13 +129,8 @@ pub struct AddonRollbackArgs {
 }
 
 fn rollback(args: AddonRollbackArgs) -> Result<(), JobError> {
-    let context = Context::new(args.which.cluster.change.output.output)?;
-    let outcome = context.runtime.block_on(remove_rollback::rollback(
-        args.which.into_options(),
-        args.to,
-        context.events.clone(),
-    ))?;
-    tell_release(&context, Command::AddonRollback, &outcome)
+    let ReleaseFlags { name, cluster: ClusterChangeFlags { filename, change } } = args.which;
+    change.start()?.run(async |driver| remove_rollback::rollback(driver, &filename, &name, args.to).await)
 }
 
 /// Remove an addon and all its objects
@@ -161,23 +152,7 @@ pub struct ReleaseFlags {
     pub cluster: ClusterChangeFlags,
 }
 
-impl ReleaseFlags {
-    pub fn into_options(self) -> AddonOptions {
-        let ClusterChangeFlags { filename, change } = self.cluster;
-        AddonOptions { cluster_file: filename, name: self.name, change: change.into_change() }
-    }
-}
-
 fn remove(args: AddonRemoveArgs) -> Result<(), JobError> {
-    let context = Context::new(args.which.cluster.change.output.output)?;
-    let outcome =
-        context.runtime.block_on(remove_rollback::remove(args.which.into_options(), context.events.clone()))?;
-    tell_release(&context, Command::AddonRemove, &outcome)
-}
-
-/// Says what came of it.
-pub fn tell_release(context: &Context, command: Command, outcome: &AddonOutcome) -> Result<(), JobError> {
-    let Some(run) = &outcome.run else { return ui::print_line(outcome.text.trim_end()) };
-    context.tell_run(command, run);
-    Ok(())
+    let ReleaseFlags { name, cluster: ClusterChangeFlags { filename, change } } = args.which;
+    change.start()?.run(async |driver| remove_rollback::remove(driver, &filename, &name).await)
 }

@@ -1,11 +1,10 @@
 //! `kk adopt`
 
-use crate::cli::Context;
-use crate::cli::create::cluster::{InstallFlags, tell};
-use crate::cli::hosts::{ChangeFlags, PeersFlag};
+use crate::cli::change::{ChangeFlags, PeersFlag};
+use crate::cli::create::cluster::InstallFlags;
 use crate::error::JobError;
 use crate::jobs::adopt;
-use crate::run::Command;
+use crate::ui;
 
 /// Adopt a cluster that kubeadm or KubeKey made
 ///
@@ -24,8 +23,7 @@ pub struct Args {
 }
 
 pub fn run(args: Args) -> Result<(), JobError> {
-    let context = Context::new(args.change.output.output)?;
-    let options = args.what.into_options(args.peers.apply(args.change.into_change()));
-    let outcome = context.runtime.block_on(adopt::run(options, context.events.clone()))?;
-    tell(&context, Command::Adopt, &outcome)
+    let (change, options) =
+        (args.change.start()?.peers(args.peers).skipping(args.what.how.skip), args.what.into_options());
+    change.run_and_print(async |driver| adopt::run(driver, &options).await, |()| ui::outcome::adopted(&options))
 }

@@ -1,7 +1,7 @@
 //! `kk apply`
 
+use crate::cli::change::{ChangeFlags, PeersFlag};
 use crate::cli::create::cluster::{InstallFlags, install};
-use crate::cli::hosts::{ChangeFlags, PeersFlag};
 use crate::error::JobError;
 use crate::jobs::create::cluster::InstallVerb;
 

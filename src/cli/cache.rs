@@ -1,6 +1,5 @@
 //! `kk cache …`: what exports keep for the next one.
 
-use std::path::Path;
 use std::time::Duration;
 
 use clap::Subcommand;

@@ -5,15 +5,14 @@ use std::time::Duration;
 
 use clap::Subcommand;
 
-use super::hosts::{ChangeFlags, LookFlags};
+use super::change::ChangeFlags;
+use super::hosts::LookFlags;
 use super::{Context, OutputFormat};
+use crate::change::Driver;
 use crate::error::JobError;
-use crate::event;
 use crate::install::certs::{Authority, CertificateName};
 use crate::jobs::certs::{check, renew, rotate};
-use crate::quantity;
-use crate::run::Command;
-use crate::ui;
+use crate::{event, quantity, ui};
 
 /// Check and renew certificates, and replace CAs
 #[derive(Subcommand, Debug)]
@@ -83,23 +82,9 @@ pub struct CertsRenewArgs {
 }
 
 fn renew(args: CertsRenewArgs) -> Result<(), JobError> {
-    let context = Context::new(args.change.output.output)?;
-    let options = renew::RenewCertsOptions {
-        cluster_file: args.filename,
-        within: args.within,
-        all: args.all,
-        only: args.only.into_iter().collect(),
-        change: args.change.into_change(),
-    };
-    let outcome = context.runtime.block_on(renew::run(options, context.events.clone()))?;
-    if let Some(run) = &outcome.run {
-        context.tell_run(Command::CertsRenew, run);
-    }
-    match &outcome.after {
-        Some(after) if context.json() => ui::print_json(after),
-        Some(after) => ui::print_line(&ui::expiry(after)),
-        None => ui::print_line(outcome.text.trim_end()),
-    }
+    let CertsRenewArgs { filename, within, all, only, change } = args;
+    let options = renew::RenewCertsOptions { cluster_file: filename, within, all, only: only.into_iter().collect() };
+    change.start()?.run_and_report(async |driver| renew::run(driver, &options).await, ui::expiry)
 }
 
 /// Replace the CAs while the cluster keeps running
@@ -124,22 +109,8 @@ pub struct CertsRotateCaArgs {
 }
 
 fn rotate_ca(args: CertsRotateCaArgs) -> Result<(), JobError> {
-    let context = Context::new(args.change.output.output)?;
-    let options = rotate::RotateCaOptions {
-        cluster_file: args.filename,
-        only: args.only.into_iter().collect(),
-        leave_workloads: args.leave_workloads,
-        change: args.change.into_change(),
-    };
-    let outcome = context.runtime.block_on(rotate::run(options, context.events.clone()))?;
-    for run in &outcome.runs {
-        context.tell_run(Command::CertsRotateCa, run);
-    }
-    match &outcome.after {
-        Some(after) if context.json() => ui::print_json(after),
-        Some(after) => ui::print_line(&ui::expiry(after)),
-        None if outcome.runs.is_empty() => ui::print_line(outcome.text.trim_end()),
-        // Passes are left; a note has said so.
-        None => Ok(()),
-    }
+    let CertsRotateCaArgs { filename, only, leave_workloads, change } = args;
+    let options = rotate::RotateCaOptions { cluster_file: filename, only: only.into_iter().collect(), leave_workloads };
+    let job = async |driver: &Driver| rotate::run(driver, &options).await;
+    change.start()?.run_then(job, |after, context| after.map_or(Ok(()), |after| context.print(&after, ui::expiry)))
 }

@@ -4,13 +4,12 @@ use std::time::Duration;
 
 use clap::{Subcommand, ValueEnum};
 
-use super::Context;
-use super::create::cluster::{InstallFlags, tell};
-use super::hosts::{ChangeFlags, PeersFlag};
+use super::change::{ChangeFlags, PeersFlag};
+use super::create::cluster::InstallFlags;
 use crate::error::JobError;
 use crate::jobs::cri;
 use crate::plan::migrate::NodesToMigrate;
-use crate::run::Command;
+use crate::say;
 
 /// Change the container runtime of nodes
 #[derive(Subcommand, Debug)]
@@ -78,10 +77,10 @@ impl From<MigratedNodes> for NodesToMigrate {
 
 fn migrate(args: CriMigrateArgs) -> Result<(), JobError> {
     let Runtime::Containerd = args.to;
-    let context = Context::new(args.change.output.output)?;
-    let options = args.what.into_options(args.peers.apply(args.change.into_change()));
+    let (change, options) =
+        (args.change.start()?.peers(args.peers).skipping(args.what.how.skip), args.what.into_options());
     let migration =
         cri::Migration { which: args.role.into(), drain: Duration::from_secs(args.timeout_drain), force: args.force };
-    let outcome = context.runtime.block_on(cri::run(migration, options, context.events.clone()))?;
-    tell(&context, Command::CriMigrate, &outcome)
+    let text = |()| say!("The chosen nodes now run their pods in containerd.");
+    change.run_and_print(async |driver| cri::run(driver, migration, &options).await, text)
 }

@@ -5,11 +5,9 @@ use std::time::Duration;
 
 use clap::Subcommand;
 
-use super::Context;
-use super::hosts::ChangeFlags;
+use super::change::ChangeFlags;
 use crate::error::JobError;
 use crate::jobs::delete::{cluster, node, registry};
-use crate::run::Command;
 use crate::ui;
 
 /// Delete a cluster, one of its nodes, or its registry
@@ -47,17 +45,7 @@ pub struct DeleteClusterArgs {
 }
 
 fn cluster(args: DeleteClusterArgs) -> Result<(), JobError> {
-    let context = Context::new(args.change.output.output)?;
-    let options = cluster::DeleteClusterOptions {
-        cluster_file: args.filename,
-        all: args.all,
-        site_lost: args.site_lost,
-        change: args.change.into_change(),
-    };
-    let outcome = context.runtime.block_on(cluster::run(options, context.events.clone()))?;
-    let Some(run) = &outcome.run else { return ui::print_line(outcome.text.trim_end()) };
-    context.tell_run(Command::DeleteCluster, run);
-    Ok(())
+    args.change.start()?.run(async |driver| cluster::run(driver, &args.filename, args.all, args.site_lost).await)
 }
 
 /// Remove a host from its cluster: a worker, a control plane or an etcd member
@@ -85,20 +73,16 @@ pub struct DeleteNodeArgs {
 }
 
 fn node(args: DeleteNodeArgs) -> Result<(), JobError> {
-    let context = Context::new(args.change.output.output)?;
+    let DeleteNodeArgs { name, filename, timeout_drain, force, gone, change } = args;
     let options = node::DeleteNodeOptions {
-        name: args.name,
-        cluster_file: args.filename,
-        drain: Duration::from_secs(args.timeout_drain),
-        force: args.force,
-        gone: args.gone,
-        change: args.change.into_change(),
+        name,
+        cluster_file: filename,
+        drain: Duration::from_secs(timeout_drain),
+        force,
+        gone,
     };
-    let outcome = context.runtime.block_on(node::run(options, context.events.clone()))?;
-    if let Some(run) = &outcome.run {
-        context.tell_run(Command::DeleteNode, run);
-    }
-    ui::print_line(outcome.text.trim_end())
+    let text = |lines: Vec<String>| ui::outcome::node_deleted(&options.name, &options.cluster_file, &lines, gone);
+    change.start()?.run_and_print(async |driver| node::run(driver, &options).await, text)
 }
 
 /// Remove the registry that kk installed, and keep the cluster
@@ -117,14 +101,5 @@ pub struct DeleteRegistryArgs {
 }
 
 fn registry(args: DeleteRegistryArgs) -> Result<(), JobError> {
-    let context = Context::new(args.change.output.output)?;
-    let options = registry::DeleteRegistryOptions {
-        cluster_file: args.filename,
-        with_data: args.with_data,
-        change: args.change.into_change(),
-    };
-    let outcome = context.runtime.block_on(registry::run(options, context.events.clone()))?;
-    let Some(run) = &outcome.run else { return ui::print_line(outcome.text.trim_end()) };
-    context.tell_run(Command::DeleteRegistry, run);
-    Ok(())
+    args.change.start()?.run(async |driver| registry::run(driver, &args.filename, args.with_data).await)
 }

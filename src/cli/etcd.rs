@@ -5,10 +5,11 @@ use std::path::PathBuf;
 use clap::Subcommand;
 
 use super::Context;
-use super::hosts::{ChangeFlags, LookFlags};
+use super::change::{ChangeFlags, ClusterChangeFlags};
+use super::hosts::LookFlags;
+use crate::change::Driver;
 use crate::error::JobError;
 use crate::jobs::etcd::{backup, restore, status};
-use crate::run::Command;
 use crate::ui;
 
 /// Show the state of etcd, take a snapshot, or restore one
@@ -35,24 +36,17 @@ pub fn run(command: EtcdCommand) -> Result<(), JobError> {
 #[derive(clap::Args, Debug)]
 pub struct EtcdBackupArgs {
     #[command(flatten)]
-    pub look: LookFlags,
+    pub flags: ClusterChangeFlags,
     /// Directory for the snapshot instead of .kk/<cluster>/etcd-backups/
     #[arg(long, value_name = "DIR")]
     pub to: Option<PathBuf>,
 }
 
 fn backup(args: EtcdBackupArgs) -> Result<(), JobError> {
-    let context = Context::new(args.look.output.output)?;
-    let options = backup::EtcdBackupOptions {
-        cluster_file: args.look.filename,
-        to: args.to,
-        connect: args.look.hosts.into_options(),
-    };
-    let outcome = context.runtime.block_on(backup::run(options, context.events.clone()))?;
-    match context.json() {
-        true => ui::print_json(&outcome),
-        false => ui::print_line(&ui::etcd_backup(&outcome)),
-    }
+    let ClusterChangeFlags { filename, change } = args.flags;
+    change
+        .start()?
+        .run_and_report(async |driver| backup::run(driver, &filename, args.to.as_deref()).await, ui::etcd_backup)
 }
 
 /// Restore every etcd member from a snapshot
@@ -73,17 +67,8 @@ pub struct EtcdRestoreArgs {
 }
 
 fn restore(args: EtcdRestoreArgs) -> Result<(), JobError> {
-    let context = Context::new(args.change.output.output)?;
-    let options = restore::EtcdRestoreOptions {
-        snapshot: args.snapshot,
-        cluster_file: args.filename,
-        change: args.change.into_change(),
-    };
-    let outcome = context.runtime.block_on(restore::run(options, context.events.clone()))?;
-    if let Some(run) = &outcome.run {
-        context.tell_run(Command::EtcdRestore, run);
-    }
-    ui::print_line(outcome.text.trim_end())
+    let job = async |driver: &Driver| restore::run(driver, &args.filename, &args.snapshot).await;
+    args.change.start()?.run_and_print(job, |restored| ui::outcome::etcd_restored(&restored))
 }
 
 /// Show the state of every etcd member
@@ -101,9 +86,6 @@ fn status(args: EtcdStatusArgs) -> Result<(), JobError> {
     let options =
         status::EtcdStatusOptions { cluster_file: args.look.filename, connect: args.look.hosts.into_options() };
     let report = context.runtime.block_on(status::run(&options))?;
-    match context.json() {
-        true => ui::print_json(&report)?,
-        false => ui::print_line(&ui::etcd_members(&report))?,
-    }
+    context.print(&report, ui::etcd_members)?;
     status::verdict(&report)
 }

@@ -4,13 +4,12 @@ use std::path::PathBuf;
 
 use clap::Subcommand;
 
-use super::create::cluster::tell;
-use super::hosts::{ChangeFlags, PeersFlag, SkipFlag};
-use super::{Context, SiteArtifactFlag};
+use super::SiteArtifactFlag;
+use super::change::{ChangeFlags, PeersFlag, SkipFlag};
 use crate::error::JobError;
-use crate::jobs::init::{self, InstallationOptions};
-use crate::run::Command;
-use crate::site::ChangeOptions;
+use crate::jobs::init;
+use crate::jobs::installation::InstallationOptions;
+use crate::ui;
 
 /// Run only a first stage of create cluster: operating systems, or the registry
 #[derive(Subcommand, Debug)]
@@ -43,7 +42,7 @@ struct InitFlags {
 }
 
 impl InitFlags {
-    fn into_options(self, push_images: bool, skip_failed_hosts: bool, change: ChangeOptions) -> InstallationOptions {
+    fn into_options(self, push_images: bool) -> InstallationOptions {
         InstallationOptions {
             cluster_file: self.filename,
             draft: None,
@@ -51,8 +50,6 @@ impl InitFlags {
             push_images,
             allow_downgrade: self.allow_downgrade,
             with_packages: self.with_packages,
-            skip_failed_hosts,
-            change,
         }
     }
 }
@@ -72,10 +69,8 @@ pub struct InitOsArgs {
 }
 
 fn os(args: InitOsArgs) -> Result<(), JobError> {
-    let context = Context::new(args.change.output.output)?;
-    let options = args.what.into_options(false, args.skip.skip_failed_hosts, args.change.into_change());
-    let outcome = context.runtime.block_on(init::os(options, context.events.clone()))?;
-    tell(&context, Command::InitOs, &outcome)
+    let (change, options) = (args.change.start()?.skipping(args.skip), args.what.into_options(false));
+    change.run_and_print(async |driver| init::os(driver, &options).await, |()| ui::outcome::hosts_prepared(&options))
 }
 
 /// Install only the registry, on the hosts of role registry
@@ -97,9 +92,9 @@ pub struct InitRegistryArgs {
 }
 
 pub(super) fn registry(args: InitRegistryArgs) -> Result<(), JobError> {
-    let context = Context::new(args.change.output.output)?;
-    let change = args.peers.apply(args.change.into_change());
-    let options = args.what.into_options(args.push_images, false, change);
-    let outcome = context.runtime.block_on(init::registry(options, context.events.clone()))?;
-    tell(&context, Command::InitRegistry, &outcome)
+    let (change, options) = (args.change.start()?.peers(args.peers), args.what.into_options(args.push_images));
+    change.run_and_print(
+        async |driver| init::registry(driver, &options).await,
+        |registry| ui::outcome::registry(&registry, &options),
+    )
 }

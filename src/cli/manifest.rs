@@ -60,10 +60,7 @@ fn find_images(args: ManifestFindImagesArgs) -> Result<(), JobError> {
         mirrors: args.mirrors,
     };
     let outcome = context.runtime.block_on(find_images::run(&options, &context.events))?;
-    match context.json() {
-        true => ui::print_json(&outcome)?,
-        false => ui::print_line(&ui::found_images(&outcome))?,
-    }
+    context.print(&outcome, ui::found_images)?;
     outcome.verdict()
 }
 

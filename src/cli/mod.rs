@@ -9,6 +9,7 @@ mod apply;
 mod artifact;
 mod cache;
 mod certs;
+mod change;
 mod chinese;
 mod completion;
 mod config;
@@ -51,16 +52,12 @@ use std::process::ExitCode;
 use clap::{Parser, Subcommand, ValueEnum};
 use log::LevelFilter;
 
-pub use flags::{ArtifactFlag, ExecutablesFlag, OutputFlag, OutputFormat, PassphraseFlag, SiteArtifactFlag};
-
-use crate::debug_log;
-use crate::disk;
 use crate::error::{JobError, Kind};
-use crate::event::{Event, Events};
+use crate::event::Events;
 use crate::language::Language;
-use crate::run::RunSummary;
-use crate::ui;
-use crate::yaml;
+use crate::{debug_log, disk, ui, yaml};
+
+pub use flags::{ArtifactFlag, ExecutablesFlag, OutputFlag, OutputFormat, PassphraseFlag, SiteArtifactFlag};
 
 /// Delivers Kubernetes platforms across an air gap.
 ///
@@ -226,10 +223,9 @@ impl Context {
         Ok(Self { output, events: debug_log::told(ui::events(output == OutputFormat::Json)), runtime })
     }
 
-    /// Says in a line what a run has done.
-    pub fn tell_run(&self, command: crate::run::Command, run: &RunSummary) {
-        let message = ui::summary(command, run.hosts.len(), run.changed, run.seconds);
-        self.events.emit(Event::Note { message });
+    /// Prints a result as JSON, or as this text.
+    pub fn print<T: serde::Serialize>(&self, result: &T, text: impl FnOnce(&T) -> String) -> Result<(), JobError> {
+        if self.json() { ui::print_json(result) } else { ui::print_line(&text(result)) }
     }
 
     /// Whether results are wanted as JSON.

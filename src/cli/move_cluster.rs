@@ -1,10 +1,9 @@
 //! `kk move`
 
-use crate::cli::Context;
-use crate::cli::hosts::ClusterChangeFlags;
+use crate::change::Driver;
+use crate::cli::change::ClusterChangeFlags;
 use crate::error::JobError;
 use crate::jobs::move_cluster;
-use crate::run::Command;
 use crate::ui;
 
 /// Reconfigure a cluster after the IP addresses of its hosts have changed
@@ -20,12 +19,7 @@ pub struct Args {
 }
 
 pub fn run(args: Args) -> Result<(), JobError> {
-    let ClusterChangeFlags { filename: cluster_file, change } = args.flags;
-    let context = Context::new(change.output.output)?;
-    let options = move_cluster::MoveClusterOptions { cluster_file, change: change.into_change() };
-    let outcome = context.runtime.block_on(move_cluster::run(options, context.events.clone()))?;
-    if let Some(run) = &outcome.run {
-        context.tell_run(Command::Move, run);
-    }
-    ui::print_line(outcome.text.trim_end())
+    let ClusterChangeFlags { filename, change } = args.flags;
+    let job = async |driver: &Driver| move_cluster::run(driver, &filename).await;
+    change.start()?.run_and_print(job, |(summary, addons)| ui::outcome::moved(&summary, &addons))
 }

@@ -3,8 +3,9 @@
 use std::path::PathBuf;
 
 use crate::cli::OutputFlag;
+use crate::cli::change::{ChangeFlags, PeersFlag};
 use crate::cli::create::cluster::{InstallFlags, install};
-use crate::cli::hosts::{ChangeFlags, HostFlags, PeersFlag};
+use crate::cli::hosts::HostFlags;
 use crate::error::JobError;
 use crate::jobs::create::cluster::InstallVerb;
 

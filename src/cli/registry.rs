@@ -4,13 +4,13 @@ use std::path::PathBuf;
 
 use clap::Subcommand;
 
-use super::hosts::{ChangeFlags, ClusterChangeFlags, LookFlags};
+use super::change::{ChangeFlags, ClusterChangeFlags};
+use super::hosts::LookFlags;
 use super::{ArtifactFlag, Context};
+use crate::change::Driver;
 use crate::error::JobError;
-use crate::event::Event;
-use crate::jobs::registry::backup::{self, CopyDirection, RegistryBackupOptions};
+use crate::jobs::registry::backup::{self, CopyDirection};
 use crate::jobs::registry::{check, gc, list, repair, status};
-use crate::run::Command;
 use crate::ui;
 
 /// Show, check, repair and back up the private registry, and free its space
@@ -51,10 +51,7 @@ fn status(args: RegistryStatusArgs) -> Result<(), JobError> {
     let options =
         status::RegistryStatusOptions { cluster_file: args.look.filename, connect: args.look.hosts.into_options() };
     let report = context.runtime.block_on(status::run(&options))?;
-    match context.json() {
-        true => ui::print_json(&report)?,
-        false => ui::print_line(&ui::registry_status(&report))?,
-    }
+    context.print(&report, ui::registry_status)?;
     status::verdict(&report)
 }
 
@@ -72,10 +69,7 @@ fn list(args: RegistryListArgs) -> Result<(), JobError> {
     let options =
         list::RegistryListOptions { cluster_file: args.look.filename, connect: args.look.hosts.into_options() };
     let images = context.runtime.block_on(list::run(&options))?;
-    match context.json() {
-        true => ui::print_json(&images),
-        false => ui::print_line(&ui::registry_list(&images)),
-    }
+    context.print(&images, |images| ui::registry_list(images))
 }
 
 /// Check that nodes can pull every image of the installed bundle completely
@@ -99,10 +93,7 @@ fn check(args: RegistryCheckArgs) -> Result<(), JobError> {
         connect: args.look.hosts.into_options(),
     };
     let report = context.runtime.block_on(check::run(&options))?;
-    match context.json() {
-        true => ui::print_json(&report)?,
-        false => ui::print_line(&ui::registry_report(&report))?,
-    }
+    context.print(&report, ui::registry_report)?;
     check::verdict(&report, &options.cluster_file)
 }
 
@@ -113,7 +104,7 @@ fn check(args: RegistryCheckArgs) -> Result<(), JobError> {
 #[derive(clap::Args, Debug)]
 pub struct RegistryRepairArgs {
     #[command(flatten)]
-    pub look: LookFlags,
+    pub flags: ClusterChangeFlags,
     #[command(flatten)]
     pub artifact: ArtifactFlag,
     /// Read every byte and compare digests; finds damage on disks, and takes as long as pulling all images
@@ -122,18 +113,9 @@ pub struct RegistryRepairArgs {
 }
 
 fn repair(args: RegistryRepairArgs) -> Result<(), JobError> {
-    let context = Context::new(args.look.output.output)?;
-    let options = repair::RegistryRepairOptions {
-        cluster_file: args.look.filename,
-        bundle: args.artifact.artifact,
-        read: args.read,
-        connect: args.look.hosts.into_options(),
-    };
-    let outcome = context.runtime.block_on(repair::run(options, context.events.clone()))?;
-    match context.json() {
-        true => ui::print_json(&outcome),
-        false => ui::print_line(&ui::registry_repaired(&outcome)),
-    }
+    let ClusterChangeFlags { filename, change } = args.flags;
+    let job = async |driver: &Driver| repair::run(driver, &filename, &args.artifact.artifact, args.read).await;
+    change.start()?.run_and_report(job, ui::registry_repaired)
 }
 
 /// Remove unused images of older bundles, and free their space
@@ -147,13 +129,7 @@ pub struct RegistryGcArgs {
 }
 
 fn gc(args: RegistryGcArgs) -> Result<(), JobError> {
-    let ClusterChangeFlags { filename: cluster_file, change } = args.flags;
-    let context = Context::new(change.output.output)?;
-    let options = gc::RegistryGcOptions { cluster_file, change: change.into_change() };
-    let outcome = context.runtime.block_on(gc::run(options, context.events.clone()))?;
-    let Some(run) = &outcome.run else { return ui::print_line(outcome.text.trim_end()) };
-    context.tell_run(Command::RegistryGc, run);
-    Ok(())
+    args.flags.change.start()?.run(async |driver| gc::run(driver, &args.flags.filename).await)
 }
 
 /// Copy the private registry to a directory on its host
@@ -178,27 +154,9 @@ pub struct RegistryBackupArgs {
 
 fn backup(args: RegistryBackupArgs) -> Result<(), JobError> {
     let RegistryBackupArgs { filename, to, host, change } = args;
-    copy(
-        RegistryBackupOptions {
-            cluster_file: filename,
-            way: CopyDirection::BackUp,
-            folder: to,
-            host,
-            change: change.clone().into_change(),
-        },
-        &change,
-    )
-}
-
-/// Runs either way, and says where the copy is.
-fn copy(options: RegistryBackupOptions, flags: &ChangeFlags) -> Result<(), JobError> {
-    let context = Context::new(flags.output.output)?;
-    let command = options.way.command();
-    let outcome = context.runtime.block_on(backup::run(options, context.events.clone()))?;
-    let Some(run) = &outcome.run else { return ui::print_line(outcome.text.trim_end()) };
-    let message = ui::summary(command, run.hosts.len(), run.changed, run.seconds);
-    context.events.emit(Event::Note { message: format!("{message} ({})", outcome.place) });
-    Ok(())
+    change
+        .start()?
+        .run(async |driver| backup::run(driver, &filename, CopyDirection::BackUp, &to, host.as_deref()).await)
 }
 
 /// Replace the private registry by a copy from kk registry backup
@@ -223,14 +181,7 @@ pub struct RegistryRestoreArgs {
 
 fn restore(args: RegistryRestoreArgs) -> Result<(), JobError> {
     let RegistryRestoreArgs { filename, from, host, change } = args;
-    copy(
-        RegistryBackupOptions {
-            cluster_file: filename,
-            way: CopyDirection::Restore,
-            folder: from,
-            host,
-            change: change.clone().into_change(),
-        },
-        &change,
-    )
+    change
+        .start()?
+        .run(async |driver| backup::run(driver, &filename, CopyDirection::Restore, &from, host.as_deref()).await)
 }

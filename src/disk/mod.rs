@@ -23,3 +23,6 @@ pub use leftover::{RefusedLeftover, open_own};
 pub use output::{OutputError, OutputFile, find_output};
 pub use read::{ExposedSecret, FileReadError, exposed_secrets, open, read, read_secret, read_text, read_whole};
 pub use text::{TextError, decode};
+
+/// The running binary, even if its file has been replaced (proc(5)).
+pub const OWN_BINARY: &str = "/proc/self/exe";

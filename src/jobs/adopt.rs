@@ -5,25 +5,24 @@ use std::time::Duration;
 
 use futures::future::join_all;
 
-pub use super::installation::InstallationOptions;
-use super::installation::{Installation, InstallationOutcome, no_plan};
+use super::installation::{Installation, InstallationOptions, no_plan};
+use crate::change::{Driver, Halt};
 use crate::cluster::{Cluster, EtcdKind, Host, Role};
 use crate::error::{JobError, Kind};
-use crate::event::Events;
 use crate::host::Script;
 use crate::install::adopt::{self, AdoptedNode, Obstacle};
 use crate::install::etcd::path::is_other_minor;
 use crate::install::{EtcdState, HostFindings, NodeState};
-use crate::language::Language;
 use crate::plan::{self, InstallExtent};
 use crate::run::Command;
+use crate::say;
 
 /// How long a node may take to say what it runs.
 const LIMIT: Duration = Duration::from_secs(60);
 
 /// Looks at the nodes, keeps their authorities' keys in the site's directory, and takes etcd and the nodes over.
-pub async fn run(options: InstallationOptions, events: Events) -> Result<InstallationOutcome, JobError> {
-    let mut installation = Installation::begin(Command::Adopt, InstallExtent::Cluster, &options, &events).await?;
+pub async fn run(driver: &Driver, options: &InstallationOptions) -> Result<(), Halt> {
+    let mut installation = Installation::begin(driver, Command::Adopt, InstallExtent::Cluster, options).await?;
     let cluster = installation.cluster.clone();
     let seen = look(&cluster, &installation).await?;
     refuse_others(&cluster, &installation, &seen)?;
@@ -40,28 +39,13 @@ pub async fn run(options: InstallationOptions, events: Events) -> Result<Install
         installation.found().into_iter().map(|(host, found)| (host, as_ours(found))).collect();
     let materials = installation.connected.site.materials(&cluster)?;
     let plan = materials.with_inputs(&cluster, installation.bundle.inventory(), &found, None, plan::adopt)?;
-    let question = format!(
-        "Adopt cluster {} with {} nodes? etcd members are moved one by one; pods keep running.",
-        cluster.name,
-        cluster.nodes().len()
+    let (name, nodes) = (&cluster.name, cluster.nodes().len());
+    let question = say!(
+        "Adopt cluster {name} with {nodes} nodes? etcd members are moved one by one; pods keep running.",
+        name,
+        nodes
     );
-    let question = match Language::spoken() {
-        Language::English => question,
-        Language::Chinese => {
-            let nodes = cluster.nodes().len();
-            format!("纳管有 {nodes} 个节点的集群 {} 吗？etcd 成员逐个切换，Pod 继续运行。", cluster.name)
-        }
-    };
-    let mut outcome = installation.carry_out(plan.map_err(no_plan)?, &question, &options.change).await?;
-    if outcome.run.is_some() {
-        let (file, bundle) = (options.cluster_file.display(), options.bundle.first().map(|path| path.display()));
-        let bundle = bundle.map(|path| format!(" -a {path}")).unwrap_or_default();
-        outcome.text = format!(
-            "The cluster is adopted. Show the differences to {file}, then apply them:\n\nkk apply -f {file}{bundle} \
-             --dry-run\nkk apply -f {file}{bundle}\n"
-        );
-    }
-    Ok(outcome)
+    installation.install(driver, &mut plan.map_err(no_plan)?, question).await.map(drop)
 }
 
 /// Steps are made as for a node and a member that are there.

@@ -1,5 +1,4 @@
-//! What every installation goes through, however far it goes: the bundle and the hosts before its plan, the yes and the
-//! run after it.
+//! What all commands that install from a bundle share: they verify the bundle, check the hosts, and record the delivery.
 
 mod replaced;
 mod settings;
@@ -8,33 +7,33 @@ use std::collections::{BTreeMap, HashSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
-pub(super) use settings::refuse_fixed;
-
 use super::addon::addon_files::AddonFiles;
-use super::addon::chart_images::Programs;
+use super::addon::chart_images::{self, Programs};
 use super::addon::releases::releases;
-use super::addon::{chart_images, presets, registry_charts};
+use super::addon::{presets, registry_charts};
 use super::bundle::acceptance::{AcceptedBundle, Demand};
 use super::bundle::supplies::{BundleStore, supplies};
 use super::bundle::{default_bundle, delta_content, missing_content, open_bundle, packages, scripts};
 use super::registry::{push, reach};
 use crate::bundle::{Bundle, ExpectedContent, Inventory, Verified};
+use crate::change::{AllowedHosts, Approval, ApprovedPlan, Driver, Halt, Later, Proposal, Question, Reach};
 use crate::cluster::{Cluster, Host};
 use crate::digest::Digest;
 use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
 use crate::files;
 use crate::install::concern::ConcernHosts;
-use crate::install::concerns::services;
+use crate::install::concerns::{self, services};
 use crate::install::kubernetes::running_settings::LiveCluster;
 use crate::install::registry::harbor;
 use crate::install::release::Release;
-use crate::install::{HostFindings, Inputs, InstallError, NodeState, concerns};
+use crate::install::{HostFindings, Inputs, InstallError, NodeState};
 use crate::plan::{InstallExtent, OperatorWork, Plan, Preview, Scripts, Task};
-use crate::run::{Command, ContentSource, RunSummary, SiteLock};
-use crate::site::hosts_claim::this_machine;
-use crate::site::{AllowedHosts, ChangeOptions, Claim, Connected, FailedHosts, Site, facts, supplied_certificates};
+use crate::run::{Command, ContentSource, RunSummary};
+use crate::site::{Connected, Site, facts, supplied_certificates};
 use crate::trust::receipt::DeliveryState;
+
+pub(super) use settings::refuse_fixed;
 
 /// What the command was asked to do.
 pub struct InstallationOptions {
@@ -48,19 +47,6 @@ pub struct InstallationOptions {
     pub allow_downgrade: bool,
     /// Install packages of the operating system that hosts lack.
     pub with_packages: bool,
-    /// Go on without workers that fail.
-    pub skip_failed_hosts: bool,
-    pub change: ChangeOptions,
-}
-
-/// What came of it.
-pub struct InstallationOutcome {
-    /// `None` after a dry run.
-    pub run: Option<RunSummary>,
-    /// The plan of a dry run, or what stands now.
-    pub text: String,
-    /// Hosts that were left out, with why; see [`super::site::skipped_hosts::verdict`].
-    pub left_out: BTreeMap<String, String>,
 }
 
 /// The cluster file and the bundle that it is to be made from, proven; no host was asked yet.
@@ -124,54 +110,25 @@ impl OpenedInstallation {
         Ok(Self { extent: InstallExtent::Application, cluster, bundle_paths: options.bundle.clone(), bundle, approval })
     }
 
-    /// Connects to the site's hosts, and has them for this run alone.
+    /// Locks the site, and connects to the hosts that this installation needs.
     pub async fn connect(
         self,
+        driver: &Driver,
         command: Command,
-        whose: AllowedHosts,
-        options: &InstallationOptions,
-        events: &Events,
+        allowed: AllowedHosts,
     ) -> Result<Installation, JobError> {
         let Self { extent, cluster, bundle_paths, bundle, approval } = self;
-        let site = Site::open(&cluster)?;
-        let lock = site.lock(command)?;
-        let (bundle, lacking) = delta_content::at_site(bundle, None, events).await?;
-        let connected = match cluster.is_of_kubeconfig() {
-            true => this_machine(&cluster, site, lock, &options.change, events),
-            false => claimed(extent, &cluster, (site, lock), whose, options, events).await?,
-        };
-        Ok(Installation { command, extent, cluster, connected, bundle_paths, bundle, live: None, approval, lacking })
+        let locked = driver.lock(command, &cluster, Site::open(&cluster)?)?;
+        let (bundle, lacking) = delta_content::at_site(bundle, None, &driver.events).await?;
+        let hosts = looked_at(extent, &cluster, &locked.site);
+        let reach = if extent == InstallExtent::Application { Reach::AnyOf(hosts) } else { Reach::Only(hosts) };
+        let connected = locked.connect(&cluster, reach, allowed).await?;
+        Ok(Installation { extent, cluster, connected, bundle_paths, bundle, live: None, approval, lacking })
     }
-}
-
-/// The hosts that such an installation works on, for this run alone.
-async fn claimed(
-    extent: InstallExtent,
-    cluster: &Cluster,
-    (site, lock): (Site, SiteLock),
-    whose: AllowedHosts,
-    options: &InstallationOptions,
-    events: &Events,
-) -> Result<Connected, JobError> {
-    let mut left_out = match extent {
-        InstallExtent::Application => FailedHosts::any_host(cluster),
-        InstallExtent::Os | InstallExtent::Registry | InstallExtent::Cluster => {
-            FailedHosts::of(cluster, options.skip_failed_hosts)
-        }
-    };
-    let (change, looked_at) = (&options.change, looked_at(extent, cluster, &site));
-    let hosts = site.connect_without(cluster, &looked_at, &change.connect, &mut left_out, events).await?;
-    let claim = Claim { cluster, change, whose, left_out };
-    let mut connected = claim.take(site, lock, hosts, events).await?;
-    if extent == InstallExtent::Application {
-        connected.left_out.skip_no_more();
-    }
-    Ok(connected)
 }
 
 /// An installation that is yet to be planned: the bundle is proven, the hosts were looked at.
 pub(super) struct Installation {
-    command: Command,
     extent: InstallExtent,
     pub cluster: Cluster,
     pub connected: Connected,
@@ -185,16 +142,16 @@ pub(super) struct Installation {
 }
 
 impl Installation {
-    /// Verifies, connects, looks.
+    /// Verifies the bundle, connects, and collects the facts of the hosts.
     pub async fn begin(
+        driver: &Driver,
         command: Command,
         extent: InstallExtent,
         options: &InstallationOptions,
-        events: &Events,
     ) -> Result<Self, JobError> {
-        let opened = OpenedInstallation::of(extent, options, events).await?;
+        let opened = OpenedInstallation::of(extent, options, &driver.events).await?;
         missing_content::refuse(extent, &opened.cluster, opened.bundle.inventory(), &BTreeMap::new())?;
-        let mut installation = opened.connect(command, AllowedHosts::OwnAndChecked, options, events).await?;
+        let mut installation = opened.connect(driver, command, AllowedHosts::OwnAndChecked).await?;
         facts::data_folders(extent, &installation.cluster, &mut installation.connected).await?;
         if extent == InstallExtent::Cluster {
             facts::virtual_address(&installation.cluster, &mut installation.connected).await;
@@ -306,59 +263,44 @@ impl Installation {
         self.connected.site.delivered(self.bundle.inventory(), signer, result, &self.bundle_paths).map(drop)
     }
 
-    async fn run(&mut self, plan: &Plan) -> Result<RunSummary, JobError> {
-        let supplies = supplies(&self.bundle, &self.connected);
-        let run = self.connected.run(self.command).with(supplies).execute(plan).await?;
-        self.connected.left_out.add_failed(&run.left_out);
-        Ok(run)
-    }
-
-    /// Shows the plan and stops there, or asks and runs it. The text of what stands after a run is the caller's to add.
-    pub async fn carry_out(
-        &mut self,
-        mut plan: Plan,
-        question: &str,
-        change: &ChangeOptions,
-    ) -> Result<InstallationOutcome, JobError> {
-        if let Some(text) = self.approve(&mut plan, ("", ""), question, change).await? {
-            return Ok(InstallationOutcome { run: None, text, left_out: self.connected.left_out.reasons() });
-        }
-        let run = self.run(&plan).await?;
-        if self.extent == InstallExtent::Cluster && self.command != Command::AddonApply {
-            // A part of an installation is no delivery that a receipt could attest.
-            self.delivered(DeliveryState::Installed)?;
-        }
-        Ok(InstallationOutcome { run: Some(run), text: String::new(), left_out: self.connected.left_out.reasons() })
-    }
-
-    /// Returns the plan's text if it is only to be shown, and `None` once it may run. The text begins with `about`: in English, and in
-    /// the operator's language.
-    pub async fn approve(
-        &mut self,
-        plan: &mut Plan,
-        about: (&str, &str),
-        question: &str,
-        change: &ChangeOptions,
-    ) -> Result<Option<String>, JobError> {
+    /// Drops the hosts that were left out from the plan, checks that the registry and the bundle can serve it, and proposes it.
+    pub async fn propose<'plan: 'job, 'job>(
+        &'job self,
+        plan: &'plan mut Plan,
+        question: String,
+    ) -> Result<Proposal<'plan, 'job>, JobError> {
         plan.without(&self.connected.left_out.names());
+        let plan = &*plan;
         reach::refuse_silent(plan, self.cluster.is_of_kubeconfig()).await?;
         self.refuse_lacking(plan).await?;
-        let changes = async {
-            let mut preview = self.would_change(plan).await?;
-            if !about.0.is_empty() {
-                (preview.text, preview.spoken) =
-                    (format!("{}\n{}", about.0, preview.text), format!("{}\n{}", about.1, preview.spoken));
-            }
-            Ok(preview)
-        };
-        // `kk plan` makes plans for both.
-        let planned = if self.command == Command::Apply { Command::CreateCluster } else { self.command };
-        let shown = change.shown(planned, &self.cluster, &[plan], Some(self.bundle.digest()), changes).await?;
-        if shown.is_none() {
-            change.agree(question)?;
-            self.accept()?;
+        Ok(Proposal::new([plan], Question::Required(question))
+            .bundle(self.bundle.digest())
+            .preview(self.would_change(plan)))
+    }
+
+    /// Has the plan approved, runs it, and records the delivery.
+    pub async fn install<'a>(
+        &mut self,
+        driver: &'a Driver,
+        plan: &'a mut Plan,
+        question: String,
+    ) -> Result<Approval<'a>, Halt> {
+        let later = if self.is_silent() { Later::Unknown } else { Later::None };
+        let mut approval = driver.approve(&self.connected, self.propose(plan, question).await?.later(later)).await?;
+        self.accept()?;
+        self.execute(approval.next_plan()?).await?;
+        // A part of an installation is not a delivery that a receipt could attest.
+        if self.extent == InstallExtent::Cluster && self.connected.command != Command::AddonApply {
+            self.delivered(DeliveryState::Installed)?;
         }
-        Ok(shown)
+        Ok(approval)
+    }
+
+    /// Runs a plan with the bundle, and leaves out the hosts that fail in it from now on.
+    pub async fn execute(&mut self, plan: ApprovedPlan<'_>) -> Result<RunSummary, JobError> {
+        let run = plan.with(supplies(&self.bundle, &self.connected)).execute(&self.connected).await?;
+        self.connected.left_out.add_failed(&run.left_out);
+        Ok(run)
     }
 }
 

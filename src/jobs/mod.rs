@@ -41,3 +41,8 @@ pub mod status;
 pub mod support_bundle;
 pub mod upgrade;
 pub mod web_ui;
+
+/// `node1, node2`
+fn names(hosts: &[&crate::cluster::Host]) -> String {
+    hosts.iter().map(|host| host.name.as_str()).collect::<Vec<_>>().join(", ")
+}

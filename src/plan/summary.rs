@@ -252,8 +252,8 @@ fn effects(lines: &mut Lines, plan: &Plan) {
 }
 
 /// The summary of a rollback or a restore.
-pub fn return_to(name: &str, ledger: &Ledger, plan: &Plan) -> String {
-    let mut lines = Lines(Language::spoken(), String::new());
+pub fn return_to(language: Language, name: &str, ledger: &Ledger, plan: &Plan) -> String {
+    let mut lines = Lines(language, String::new());
     let from = ledger.versions().next().map_or("", |version| version.name());
     match plan.version.as_ref().map(|version| version.name()) {
         Some(to) if to != from => lines.add(format!("{name} {from} → {to}")),

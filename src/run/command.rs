@@ -158,6 +158,11 @@ impl Command {
         }
     }
 
+    /// Whether `spec.approval.keys` applies. A rollback and a restart must be possible at night, without a second person.
+    pub fn needs_signature(self) -> bool {
+        matches!(self, Self::AppDeploy | Self::AppRemove | Self::AppRestore | Self::AppSet)
+    }
+
     /// The command with what it is about: a host, a release.
     pub fn about(self, what: impl Into<String>) -> Invocation {
         Invocation { command: self, about: what.into() }
@@ -175,6 +180,13 @@ impl fmt::Display for Command {
 pub struct Invocation {
     command: Command,
     about: String,
+}
+
+impl Invocation {
+    /// Adds who has signed the plan.
+    pub fn approved_by(self, key: &impl fmt::Display) -> Self {
+        Self { about: format!("{}, approved by {key}", self.about), ..self }
+    }
 }
 
 impl From<Command> for Invocation {

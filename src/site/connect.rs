@@ -16,8 +16,8 @@ use crate::host::here::ThisMachine;
 use crate::host::part::script::RecordPaths;
 use crate::host::ssh::{AskHostKey, HostKeyPolicy, KnownHosts, Routes, Session, SshConfig, SshOptions};
 use crate::host::{Machine, MachineError};
-use crate::plan::InstallExtent;
-use crate::run::{Leases, SiteLock, StopSignal};
+use crate::plan::{InstallExtent, Plan, Preview, Survey};
+use crate::run::{Command, ConcurrencyLimits, Leases, RunError, SiteLock, StopSignal, survey};
 
 /// How hosts are reached.
 #[derive(Clone)]
@@ -54,17 +54,6 @@ pub enum ConfigFile {
 pub type Hosts = BTreeMap<String, Arc<dyn Machine>>;
 
 impl Site {
-    /// Connects to every host of the cluster file.
-    pub async fn connect(
-        &self,
-        cluster: &Cluster,
-        options: &ConnectOptions,
-        events: &Events,
-    ) -> Result<Hosts, JobError> {
-        let hosts: Vec<&Host> = cluster.spec.hosts.iter().collect();
-        self.connect_without(cluster, &hosts, options, &mut FailedHosts::default(), events).await
-    }
-
     /// Connects to these hosts of the cluster file; without those that cannot be reached and may be left out.
     pub async fn connect_without(
         &self,
@@ -186,11 +175,16 @@ impl Site {
     }
 }
 
-/// A site that one is connected to. Until this is dropped, no other run works on it; see [`super::Claim`].
+/// A site that one is connected to. Until this is dropped, no other run works on it.
 pub struct Connected {
+    pub command: Command,
+    /// The name of the cluster.
+    pub cluster: String,
     pub site: Site,
     /// Those with a session.
     pub hosts: Hosts,
+    /// Hosts that do not answer, for a command that takes no leases.
+    pub unreached: BTreeMap<String, MachineError>,
     /// What each host said of itself.
     pub facts: BTreeMap<String, Facts>,
     /// Hosts that the command does without.
@@ -201,7 +195,7 @@ pub struct Connected {
     pub places: RecordPaths,
     // Given back before the site is.
     pub leases: Leases,
-    pub(super) _lock: SiteLock,
+    pub _lock: SiteLock,
 }
 
 impl Connected {
@@ -210,6 +204,37 @@ impl Connected {
         let hosts = extent.hosts(cluster).into_iter();
         let known = hosts.filter_map(|host| self.facts.get_key_value(&host.name));
         known.map(|(host, facts)| (host.clone(), facts.clone())).collect()
+    }
+
+    /// What a plan would change on the hosts as they are now.
+    pub async fn would_change(&self, plan: &Plan) -> Result<Preview, JobError> {
+        Ok(Preview::new(plan, &self.survey(plan).await?))
+    }
+
+    /// Asks the hosts which parts of a plan are already in place. Does not ask a registry.
+    pub async fn survey(&self, plan: &Plan) -> Result<Survey, JobError> {
+        Ok(survey(plan, &self.hosts, &self.places, self.limits()).await?)
+    }
+
+    pub fn limits(&self) -> ConcurrencyLimits {
+        ConcurrencyLimits { hosts: self.connect.concurrency, ..ConcurrencyLimits::default() }
+    }
+}
+
+impl From<RunError> for JobError {
+    fn from(error: RunError) -> Self {
+        let kind = match &error {
+            RunError::Failed { .. } => Kind::Host,
+            RunError::Interrupted { .. } => Kind::Interrupted,
+            RunError::Plan { .. } | RunError::Journal { .. } => Kind::Internal,
+        };
+        let mut report = JobError::new(kind, error.to_string()).details(error.details());
+        report.hints = error.hints();
+        report.source = match error {
+            RunError::Journal { source, .. } => Some(Box::new(source)),
+            _ => None,
+        };
+        report
     }
 }
 

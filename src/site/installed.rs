@@ -107,7 +107,7 @@ impl Site {
 /// The digest of the program that runs; `None` where the system does not show it.
 fn own_digest() -> Option<&'static Digest> {
     static OWN: OnceLock<Option<Digest>> = OnceLock::new();
-    let read = || disk::open(Path::new(super::run_plan::OWN_PROGRAM)).and_then(Digest::of_reader).ok();
+    let read = || disk::open(Path::new(disk::OWN_BINARY)).and_then(Digest::of_reader).ok();
     OWN.get_or_init(read).as_ref()
 }
 

@@ -2,18 +2,16 @@
 
 mod applications;
 mod backup_key;
-mod change;
 mod connect;
 mod deliveries;
 pub mod drift;
 pub mod facts;
-pub mod hosts_claim;
+mod identity;
 mod installed;
 pub mod leases;
 pub mod live;
 mod lock;
 mod materials;
-mod run_plan;
 mod secrets;
 pub mod skipped_hosts;
 pub mod store;
@@ -25,13 +23,10 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 pub use backup_key::read_backup_keys;
-pub use change::{ChangeOptions, Intent, PlanFile};
 pub use connect::Connected;
 pub use connect::{ConfigFile, ConnectOptions, Hosts, reason};
 pub use deliveries::{Delivery, PUBLIC_KEY as RECEIPT_KEY};
-pub use hosts_claim::{AllowedHosts, Claim, on_this_machine};
 pub use lock::lock_store;
-pub use run_plan::{OWN_PROGRAM, PendingRun, Supplies};
 pub use secrets::password;
 pub use skipped_hosts::FailedHosts;
 pub use trust::TrustRecord;
@@ -55,13 +50,6 @@ pub enum NewKeys {
     Keep,
     /// They are forgotten: the plan is only shown.
     Forget,
-}
-
-impl NewKeys {
-    /// Kept if hosts may be changed in the end.
-    pub fn of(intent: &Intent) -> Self {
-        if intent.changes_hosts() { Self::Keep } else { Self::Forget }
-    }
 }
 
 /// The directory of one site, `.kk/<cluster>/` beside the cluster file. Everything in it is the operator's alone.

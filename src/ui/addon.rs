@@ -6,6 +6,14 @@ use crate::language::{message, word};
 use crate::preset::Preset;
 use crate::say;
 
+/// The output of `kk addon diff`, from each addon's name and differences.
+pub fn addon_differences(addons: &[(String, String)]) -> String {
+    match addons {
+        [] => say!("nothing would change"),
+        _ => addons.iter().map(|(name, differences)| format!("addon {name}\n{}\n", differences.trim_end())).collect(),
+    }
+}
+
 /// One line for each addon.
 pub fn addons(rows: &[AddonRow]) -> String {
     let lines = rows.iter().map(|row| {

@@ -5,7 +5,7 @@ use serde_json::Value;
 use crate::jobs::config::explain::Explained;
 use crate::language::fields::meaning;
 use crate::language::lines::{cells, wrap};
-use crate::language::message;
+use crate::language::{message, word};
 use crate::say;
 use crate::yaml::YamlField;
 

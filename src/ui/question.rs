@@ -6,6 +6,7 @@ use std::sync::Arc;
 use secrecy::SecretString;
 
 use super::terminal;
+use crate::change::Answers;
 use crate::host::ssh::{AskHostKey, HostKeyQuestion};
 use crate::{language, printable, say};
 
@@ -32,15 +33,27 @@ impl AskHostKey for AskPerson {
     }
 }
 
-/// Asks for a yes; anything else is a no, and so is the lack of a person.
-pub fn confirm(question: &str) -> bool {
+pub fn answers(yes: bool) -> Answers {
+    match (yes, can_ask()) {
+        (true, _) => Answers::Yes,
+        (false, true) => Answers::Person(confirm),
+        (false, false) => Answers::Nobody(print_unanswered),
+    }
+}
+
+fn print_unanswered(question: &str) {
     let _aside = terminal::aside();
-    let question = &language::message(question);
+    let remark = say!("There is no terminal to ask on; --yes answers yes.");
+    let _ = writeln!(std::io::stderr(), "{}\n{remark}", printable::message(&language::message(question)));
+}
+
+/// Asks for a yes. Anything else is a no, and so is the lack of a terminal.
+pub fn confirm(question: &str) -> bool {
     if !can_ask() {
-        let remark = say!("There is no terminal to ask on; --yes answers yes.");
-        let _ = writeln!(std::io::stderr(), "{}\n{remark}", printable::message(question));
+        print_unanswered(question);
         return false;
     }
+    let (_aside, question) = (terminal::aside(), &language::message(question));
     let _ = write!(std::io::stderr(), "{} [y/N] ", printable::message(question));
     read_yes(&mut std::io::stdin().lock())
 }

@@ -2,15 +2,14 @@
 
 use std::path::PathBuf;
 
-use super::deploy::tell;
 use super::registry::RegistryFlags;
-use super::which::{AppLookFlags, ClusterFlags, WhichFlags};
+use super::which::{ClusterFlags, WhichFlags};
+use crate::change::Driver;
 use crate::cli::Context;
-use crate::cli::hosts::ChangeFlags;
+use crate::cli::change::ChangeFlags;
 use crate::error::JobError;
 use crate::jobs::app::{AppLookOptions, backup, backups, deploy, restore};
 use crate::jobs::installation;
-use crate::run::Command;
 use crate::ui;
 
 /// The destination of backups, where no cluster file names it.
@@ -27,9 +26,8 @@ pub struct DestinationFlag {
 /// the backup stays on the application's own nodes. Volumes that are left out are named.
 #[derive(clap::Args, Debug)]
 pub struct BackupArgs {
-    /// Name of the application
-    #[arg(value_name = "NAME")]
-    pub name: String,
+    #[command(flatten)]
+    pub which: WhichFlags,
     /// Write an encrypted backup to this file or directory on this machine
     #[arg(long, value_name = "PATH")]
     pub to: Option<PathBuf>,
@@ -38,17 +36,14 @@ pub struct BackupArgs {
     pub stop: bool,
     #[command(flatten)]
     pub destination: DestinationFlag,
-    #[command(flatten)]
-    pub look: AppLookFlags,
 }
 
 pub fn backup(args: BackupArgs) -> Result<(), JobError> {
-    let context = Context::new(args.look.output.output)?;
-    let AppLookOptions { cluster, connect } = super::which::options(args.look);
-    let (name, settings) = (args.name, args.destination.backups);
-    let options = backup::AppBackupOptions { cluster, name, connect, to: args.to, settings, stop: args.stop };
-    let row = context.runtime.block_on(backup::run(options, context.events.clone()))?;
-    if context.json() { ui::print_json(&row) } else { ui::print_line(&ui::application_backups(&[row])) }
+    let WhichFlags { name, cluster, change } = args.which;
+    let (cluster, settings) = (cluster.into_cluster(), args.destination.backups);
+    let options = backup::AppBackupOptions { cluster, name, to: args.to, settings, stop: args.stop };
+    let job = async |driver: &Driver| backup::run(driver, options).await;
+    change.start()?.run_and_report(job, |row| ui::application_backups(std::slice::from_ref(row)))
 }
 
 /// List the backups of an application, or delete one
@@ -66,15 +61,17 @@ pub struct BackupsArgs {
 }
 
 pub fn backups(args: BackupsArgs) -> Result<(), JobError> {
-    let context = Context::new(args.which.change.output.output)?;
-    let (options, settings) = (args.which.into_options(), args.destination.backups.as_deref());
+    let settings = args.destination.backups.as_deref();
     if let Some(id) = &args.delete {
-        let outcome = context.runtime.block_on(backups::delete(options, id, settings, context.events.clone()))?;
-        return tell(&context, Command::AppBackup, &outcome);
+        return args
+            .which
+            .run(async |driver, cluster, name| backups::delete(driver, cluster, name, id, settings).await);
     }
-    let look = AppLookOptions { cluster: options.cluster, connect: options.change.connect };
-    let rows = context.runtime.block_on(backups::list(&look, &options.name, settings, &context.events))?;
-    if context.json() { ui::print_json(&rows) } else { ui::print_line(&ui::application_backups(&rows)) }
+    let WhichFlags { name, cluster, change } = args.which;
+    let (context, connect) = (Context::new(change.output.output)?, change.hosts.into_options());
+    let look = AppLookOptions { cluster: cluster.into_cluster(), connect };
+    let rows = context.runtime.block_on(backups::list(&look, &name, settings, &context.events))?;
+    context.print(&rows, |rows| ui::application_backups(rows))
 }
 
 /// Replace the data of an application by a backup
@@ -115,7 +112,6 @@ pub struct RestoreArgs {
 }
 
 pub fn restore(args: RestoreArgs) -> Result<(), JobError> {
-    let context = Context::new(args.change.output.output)?;
     let cluster = args.cluster.into_cluster();
     let install = installation::InstallationOptions {
         cluster_file: cluster.path().to_owned(),
@@ -124,8 +120,6 @@ pub fn restore(args: RestoreArgs) -> Result<(), JobError> {
         push_images: !args.skip_push_images,
         allow_downgrade: false,
         with_packages: false,
-        skip_failed_hosts: false,
-        change: args.change.into_change(),
     };
     let (name, registry) = (Some(args.other.unwrap_or_else(|| args.name.clone())), args.registry.into_options());
     let deploy = deploy::AppDeployOptions {
@@ -139,6 +133,5 @@ pub fn restore(args: RestoreArgs) -> Result<(), JobError> {
     };
     let (key, settings) = (args.backup_key, args.destination.backups);
     let options = restore::AppRestoreOptions { name: args.name, backup: args.backup, key, settings, deploy };
-    let outcome = context.runtime.block_on(restore::run(options, context.events.clone()))?;
-    tell(&context, Command::AppRestore, &outcome)
+    args.change.start()?.run(async |driver| restore::run(driver, &options).await)
 }

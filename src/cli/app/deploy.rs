@@ -2,14 +2,11 @@
 
 use super::config::AtSiteFlags;
 use super::registry::RegistryFlags;
-use crate::cli::Context;
-use crate::cli::hosts::ChangeFlags;
+use crate::cli::change::ChangeFlags;
 use crate::error::JobError;
-use crate::jobs::app::{AppOutcome, deploy};
+use crate::jobs::app::deploy;
 use crate::jobs::installation;
 use crate::ledger::plan::DeployOptions;
-use crate::run::Command;
-use crate::ui;
 
 /// Install or upgrade an application from a bundle
 ///
@@ -38,7 +35,6 @@ pub struct Args {
 }
 
 pub fn run(args: Args) -> Result<(), JobError> {
-    let context = Context::new(args.change.output.output)?;
     let cluster = args.site.cluster.into_cluster();
     let install = installation::InstallationOptions {
         cluster_file: cluster.path().to_owned(),
@@ -47,8 +43,6 @@ pub fn run(args: Args) -> Result<(), JobError> {
         push_images: !args.skip_push_images,
         allow_downgrade: args.allow_downgrade,
         with_packages: false,
-        skip_failed_hosts: false,
-        change: args.change.into_change(),
     };
     let options = deploy::AppDeployOptions {
         cluster,
@@ -63,14 +57,5 @@ pub fn run(args: Args) -> Result<(), JobError> {
             applied_secrets: args.secret_applied,
         },
     };
-    let outcome = context.runtime.block_on(deploy::run(&options, None, context.events.clone()))?;
-    tell(&context, Command::AppDeploy, &outcome)
-}
-
-/// Says what came of a change.
-pub fn tell(context: &Context, command: Command, outcome: &AppOutcome) -> Result<(), JobError> {
-    if let Some(run) = &outcome.run {
-        context.tell_run(command, run);
-    }
-    ui::print_line(outcome.text.trim_end())
+    args.change.start()?.run(async |driver| deploy::run(driver, &options, None).await)
 }

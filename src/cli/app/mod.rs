@@ -12,9 +12,7 @@ use clap::Subcommand;
 use super::Context;
 use crate::error::JobError;
 use crate::jobs::app::{history, list, remove, rollback};
-use crate::run::Command;
 use crate::ui;
-use deploy::tell;
 use which::{AppLookFlags, WhichFlags, options};
 
 /// Deploy, operate, roll back, back up, restore and remove applications of a vendor
@@ -65,10 +63,7 @@ pub struct AppListArgs {
 fn list(args: AppListArgs) -> Result<(), JobError> {
     let context = Context::new(args.look.output.output)?;
     let rows = context.runtime.block_on(list::run(&options(args.look)))?;
-    match context.json() {
-        true => ui::print_json(&rows),
-        false => ui::print_line(&ui::applications(&rows)),
-    }
+    context.print(&rows, |rows| ui::applications(rows))
 }
 
 /// List the deployments, rollbacks and restores of an application
@@ -86,10 +81,7 @@ pub struct AppHistoryArgs {
 fn history(args: AppHistoryArgs) -> Result<(), JobError> {
     let context = Context::new(args.look.output.output)?;
     let rows = context.runtime.block_on(history::run(&options(args.look), &args.name))?;
-    match context.json() {
-        true => ui::print_json(&rows),
-        false => ui::print_line(&ui::versions(&rows)),
-    }
+    context.print(&rows, |rows| ui::versions(rows))
 }
 
 /// Roll an application back to the version before, with its data
@@ -103,9 +95,7 @@ pub struct AppRollbackArgs {
 }
 
 fn rollback(args: AppRollbackArgs) -> Result<(), JobError> {
-    let context = Context::new(args.which.change.output.output)?;
-    let outcome = context.runtime.block_on(rollback::run(args.which.into_options(), context.events.clone()))?;
-    tell(&context, Command::AppRollback, &outcome)
+    args.which.run(rollback::run)
 }
 
 /// Remove an application
@@ -121,8 +111,5 @@ pub struct AppRemoveArgs {
 }
 
 fn remove(args: AppRemoveArgs) -> Result<(), JobError> {
-    let context = Context::new(args.which.change.output.output)?;
-    let outcome =
-        context.runtime.block_on(remove::run(args.which.into_options(), args.data, context.events.clone()))?;
-    tell(&context, Command::AppRemove, &outcome)
+    args.which.run(async |driver, cluster, name| remove::run(driver, cluster, name, args.data).await)
 }

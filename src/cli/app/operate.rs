@@ -3,7 +3,6 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
-use super::deploy::tell;
 use super::which::{AppLookFlags, ClusterFlags, WhichFlags, options};
 use crate::cli::hosts::HostFlags;
 use crate::cli::{Context, OutputFormat};
@@ -11,7 +10,6 @@ use crate::error::{JobError, Kind};
 use crate::jobs::app::{AppLookOptions, logs, restart, set, status};
 use crate::kube::LogOptions;
 use crate::ledger::plan::DeployOptions;
-use crate::run::Command;
 use crate::{quantity, ui};
 
 /// Show the pods, addresses and alerts of an application
@@ -82,9 +80,7 @@ pub struct RestartArgs {
 }
 
 pub fn restart(args: RestartArgs) -> Result<(), JobError> {
-    let context = Context::new(args.which.change.output.output)?;
-    let restarting = restart::run(args.which.into_options(), &args.services, context.events.clone());
-    tell(&context, Command::AppRestart, &context.runtime.block_on(restarting)?)
+    args.which.run(async |driver, cluster, name| restart::run(driver, cluster, name, &args.services).await)
 }
 
 /// Change settings of an application, without its bundle
@@ -107,13 +103,11 @@ pub struct SetArgs {
 }
 
 pub fn set(args: SetArgs) -> Result<(), JobError> {
-    let context = Context::new(args.which.change.output.output)?;
     // The error does not repeat the argument, which may be a password.
     let pair = |text: &String| text.split_once('=').map(|(name, value)| (name.to_owned(), value.to_owned()));
     let values = args.values.iter().map(pair).collect::<Option<_>>();
     let values = values.ok_or_else(|| JobError::new(Kind::Usage, "write each value as SETTING=VALUE"))?;
     let allowed = DeployOptions { applied_secrets: args.secret_applied, ..DeployOptions::default() };
-    let options =
-        set::AppSetOptions { application: args.which.into_options(), values, settings: args.settings, allowed };
-    tell(&context, Command::AppSet, &context.runtime.block_on(set::run(options, context.events.clone()))?)
+    let options = set::AppSetOptions { values, settings: args.settings, allowed };
+    args.which.run(async |driver, cluster, name| set::run(driver, cluster, name, options).await)
 }

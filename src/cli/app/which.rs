@@ -2,9 +2,12 @@
 
 use std::path::PathBuf;
 
+use crate::change::{Driver, Halt};
 use crate::cli::OutputFlag;
-use crate::cli::hosts::{ChangeFlags, HostFlags};
-use crate::jobs::app::{AppChangeOptions, AppLookOptions};
+use crate::cli::change::ChangeFlags;
+use crate::cli::hosts::HostFlags;
+use crate::error::JobError;
+use crate::jobs::app::AppLookOptions;
 use crate::jobs::other_cluster::WhichCluster;
 
 /// One of kk's clusters, or any other.
@@ -41,8 +44,9 @@ pub struct WhichFlags {
 }
 
 impl WhichFlags {
-    pub fn into_options(self) -> AppChangeOptions {
-        AppChangeOptions { cluster: self.cluster.into_cluster(), name: self.name, change: self.change.into_change() }
+    /// Runs a job with the cluster and the name of the application.
+    pub fn run(self, job: impl AsyncFnOnce(&Driver, &WhichCluster, &str) -> Result<(), Halt>) -> Result<(), JobError> {
+        self.change.start()?.run(async |driver| job(driver, &self.cluster.into_cluster(), &self.name).await)
     }
 }
 

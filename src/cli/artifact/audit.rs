@@ -35,9 +35,6 @@ pub fn run(args: Args) -> Result<(), JobError> {
     let database = question::load(&args.advisories, &context.events)?;
     let audit =
         context.runtime.block_on(audit::run(&args.artifact, args.filename.as_deref(), &database, &context.events))?;
-    match context.json() {
-        true => ui::print_json(&audit)?,
-        false => ui::print_line(&ui::audit_of_bundles(&audit))?,
-    }
+    context.print(&audit, ui::audit_of_bundles)?;
     args.exit.check(&audit.tally)
 }

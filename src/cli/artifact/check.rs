@@ -27,9 +27,6 @@ pub fn run(args: Args) -> Result<(), JobError> {
     let context = Context::new(args.output.output)?;
     let options = check::ArtifactCheckOptions { bundle: args.bundle.artifact, cluster_file: args.filename };
     let checked = context.runtime.block_on(check::run(&options, &context.events))?;
-    match context.json() {
-        true => ui::print_json(&checked)?,
-        false => ui::print_line(&ui::sufficiency(&checked))?,
-    }
+    context.print(&checked, ui::sufficiency)?;
     checked.verdict()
 }

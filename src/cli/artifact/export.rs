@@ -127,10 +127,7 @@ pub fn run(args: Args) -> Result<(), JobError> {
     };
     if args.dry_run {
         let forecast = context.runtime.block_on(export::dry_run(&options, &context.events))?;
-        return match context.json() {
-            true => ui::print_json(&forecast),
-            false => ui::print_line(&ui::forecast(&forecast)),
-        };
+        return context.print(&forecast, ui::forecast);
     }
     let summary = context.runtime.block_on(export::run(&options, &context.events))?;
     if context.json() {

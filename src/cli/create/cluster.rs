@@ -3,14 +3,14 @@
 use std::net::IpAddr;
 use std::path::PathBuf;
 
-use crate::cli::hosts::{ChangeFlags, PeersFlag, SkipFlag};
-use crate::cli::{Context, SiteArtifactFlag};
+use crate::change::Driver;
+use crate::cli::SiteArtifactFlag;
+use crate::cli::change::{ChangeFlags, PeersFlag, SkipFlag};
 use crate::cluster::ContainerManager;
 use crate::error::{JobError, Kind};
-use crate::jobs::create::cluster::{self, InstallVerb, InstallationOutcome};
+use crate::jobs::create::cluster::{self, InstallVerb};
 use crate::jobs::create::this_machine::{self, NewClusterChoices, PreparedMachine};
-use crate::run::Command;
-use crate::site::{ChangeOptions, skipped_hosts};
+use crate::jobs::installation::InstallationOptions;
 use crate::ui;
 
 /// Install a cluster from a bundle onto bare hosts
@@ -131,25 +131,22 @@ pub struct HowFlags {
 }
 
 impl InstallFlags {
-    /// What an installation is asked to do, with this change.
-    pub fn into_options(self, change: ChangeOptions) -> cluster::InstallationOptions {
-        let prepared =
-            PreparedMachine { cluster_file: self.filename, draft: None, bundle: self.how.bundle.artifact.clone() };
-        self.how.into_options(prepared, change)
+    pub fn into_options(self) -> InstallationOptions {
+        let bundle = self.how.bundle.artifact.clone();
+        self.how.into_options(PreparedMachine { cluster_file: self.filename, draft: None, bundle })
     }
 }
 
 impl HowFlags {
-    fn into_options(self, prepared: PreparedMachine, change: ChangeOptions) -> cluster::InstallationOptions {
-        cluster::InstallationOptions {
-            cluster_file: prepared.cluster_file,
-            draft: prepared.draft,
-            bundle: prepared.bundle,
-            push_images: !self.skip_push_images,
-            allow_downgrade: self.allow_downgrade,
-            with_packages: self.with_packages,
-            skip_failed_hosts: self.skip.skip_failed_hosts,
-            change,
+    fn into_options(self, PreparedMachine { cluster_file, draft, bundle }: PreparedMachine) -> InstallationOptions {
+        let Self { skip_push_images, allow_downgrade, with_packages, .. } = self;
+        InstallationOptions {
+            cluster_file,
+            draft,
+            bundle,
+            push_images: !skip_push_images,
+            allow_downgrade,
+            with_packages,
         }
     }
 }
@@ -164,29 +161,20 @@ pub fn run(args: Args) -> Result<(), JobError> {
             None => install(InstallVerb::CreateCluster, InstallFlags { filename, how }, peers, change),
         };
     }
-    let (context, wishes) = (Context::new(change.output.output)?, machine.into_wishes()?);
-    let (change, bundle) = (peers.apply(change.into_change()), how.bundle.artifact.clone());
-    let prepare = this_machine::prepare(&wishes, bundle, change.intent.changes_hosts(), &context.events);
-    let options = how.into_options(context.runtime.block_on(prepare)?, change);
-    run_with(&context, InstallVerb::CreateCluster, options)
+    let (change, wishes) = (change.start()?.peers(peers).skipping(how.skip), machine.into_wishes()?);
+    let job = async |driver: &Driver| {
+        let prepared =
+            this_machine::prepare(&wishes, how.bundle.artifact.clone(), driver.may_change(), &driver.events).await?;
+        cluster::install(driver, InstallVerb::CreateCluster, &how.into_options(prepared)).await
+    };
+    change.run_and_print(job, |summary| ui::outcome::cluster(&summary))
 }
 
 /// What `kk create cluster`, `kk apply`, `kk add nodes` and `kk plan` share.
 pub fn install(verb: InstallVerb, what: InstallFlags, peers: PeersFlag, change: ChangeFlags) -> Result<(), JobError> {
-    let context = Context::new(change.output.output)?;
-    run_with(&context, verb, what.into_options(peers.apply(change.into_change())))
-}
-
-fn run_with(context: &Context, verb: InstallVerb, options: cluster::InstallationOptions) -> Result<(), JobError> {
-    let outcome = context.runtime.block_on(cluster::install(verb, options, context.events.clone()))?;
-    tell(context, verb.command(), &outcome)
-}
-
-/// Says what an installation changed, and what stands now.
-pub fn tell(context: &Context, command: Command, outcome: &InstallationOutcome) -> Result<(), JobError> {
-    if let Some(run) = &outcome.run {
-        context.tell_run(command, run);
-    }
-    ui::print_line(outcome.text.trim_end())?;
-    skipped_hosts::verdict(&outcome.left_out)
+    let (change, options) = (change.start()?.peers(peers).skipping(what.how.skip), what.into_options());
+    change.run_and_print(
+        async |driver| cluster::install(driver, verb, &options).await,
+        |summary| ui::outcome::cluster(&summary),
+    )
 }

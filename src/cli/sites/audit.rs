@@ -28,9 +28,6 @@ pub fn run(args: Args) -> Result<(), JobError> {
     let database = question::load(&args.advisories.or_of(&records), &context.events)?;
     let known = KnownSites::read(&records, &context.events)?;
     let audit = audit::audit(&Survey::of(&known, &database, &context.events));
-    match context.json() {
-        true => ui::print_json(&audit)?,
-        false => ui::print_line(&ui::audit_of_sites(&audit))?,
-    }
+    context.print(&audit, ui::audit_of_sites)?;
     args.exit.check(&audit.tally)
 }

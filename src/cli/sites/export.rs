@@ -106,8 +106,5 @@ pub fn run(args: Args) -> Result<(), JobError> {
     let ending = args.format.ending().to_owned();
     let options = fleet::export::SitesExportOptions { export, folder: args.output_folder, ending, sites: args.only };
     let groups = context.runtime.block_on(fleet::export::run(&records, &options, &context.events))?;
-    match context.json() {
-        true => ui::print_json(&groups),
-        false => ui::print_line(&ui::site_groups(&groups)),
-    }
+    context.print(&groups, |groups| ui::site_groups(groups))
 }

@@ -102,8 +102,5 @@ pub fn run(args: Args) -> Result<(), JobError> {
         return ui::print_line(&path.display().to_string());
     }
     let rows = list::rows(&known);
-    match context.json() {
-        true => ui::print_json(&rows),
-        false => ui::print_line(&ui::sites(&rows)),
-    }
+    context.print(&rows, |rows| ui::sites(rows))
 }

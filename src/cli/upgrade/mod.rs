@@ -7,14 +7,11 @@ use std::time::Duration;
 
 use clap::Subcommand;
 
-use crate::cli::hosts::{ChangeFlags, PeersFlag, SkipFlag};
-use crate::cli::{Context, SiteArtifactFlag, init};
+use crate::cli::change::{ChangeFlags, PeersFlag, SkipFlag};
+use crate::cli::{SiteArtifactFlag, init};
 use crate::error::{JobError, Kind};
-use crate::event::Event;
 use crate::jobs::{installation, upgrade};
 use crate::plan::upgrade::IgnorableCheck;
-use crate::run;
-use crate::site::skipped_hosts;
 use crate::ui;
 
 /// Upgrade a cluster to the Kubernetes release in its file, minor by minor
@@ -95,7 +92,6 @@ pub fn run(args: Args) -> Result<(), JobError> {
         None => {}
     }
     let cluster_file = args.filename.ok_or_else(|| JobError::new(Kind::Usage, "name the cluster file with -f"))?;
-    let context = Context::new(args.change.output.output)?;
     let options = upgrade::UpgradeOptions {
         installation: installation::InstallationOptions {
             cluster_file,
@@ -104,19 +100,12 @@ pub fn run(args: Args) -> Result<(), JobError> {
             push_images: !args.skip_push_images,
             allow_downgrade: args.allow_downgrade,
             with_packages: false,
-            skip_failed_hosts: args.skip.skip_failed_hosts,
-            change: args.peers.apply(args.change.into_change()),
         },
         max_unavailable: args.max_unavailable.into(),
         drain: Duration::from_secs(args.timeout_drain),
         force: args.force,
         ignore: args.ignore.into_iter().map(IgnorableCheck::from).collect(),
     };
-    let outcome = context.runtime.block_on(upgrade::run(options, context.events.clone()))?;
-    if let Some(changed) = outcome.changed {
-        let message = ui::summary(run::Command::Upgrade, outcome.hosts, changed, outcome.seconds);
-        context.events.emit(Event::Note { message });
-    }
-    ui::print_line(outcome.text.trim_end())?;
-    skipped_hosts::verdict(&outcome.left_out)
+    let change = args.change.start()?.peers(args.peers).skipping(args.skip);
+    change.run_and_print(async |driver| upgrade::run(driver, &options).await, |summary| ui::outcome::cluster(&summary))
 }

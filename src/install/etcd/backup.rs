@@ -8,9 +8,8 @@ use time::OffsetDateTime;
 use super::etcdctl;
 use crate::cluster::Cluster;
 use crate::digest::Digest;
-use crate::host::Step;
 use crate::host::part::{Directory, Part};
-use crate::host::quote;
+use crate::host::{Step, quote};
 use crate::install::shell;
 
 /// How long a snapshot of the largest etcd (8 GiB is etcd's advice) may take to be written and checked on a slow disk.
@@ -24,6 +23,11 @@ impl SnapshotName {
     /// The name of a snapshot that is taken at this time.
     pub fn new(cluster: &Cluster, at: OffsetDateTime) -> Self {
         Self(format!("{}-{}.db", cluster.name, stamp(at)))
+    }
+
+    /// The name in a plan that is shown before the time is known.
+    pub fn draft(cluster: &Cluster) -> Self {
+        Self(format!("{}-TIME.db", cluster.name))
     }
 
     /// The name itself.

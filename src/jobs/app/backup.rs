@@ -6,13 +6,14 @@ use age::pq::Recipient;
 use time::OffsetDateTime;
 
 use super::backups::BackupRow;
-use super::change::{Change, refused, stages};
+use super::change::{Change, planned, refused};
 use super::destination::{Destination, Settings};
 use super::reached::{Opened, ReachedCluster};
 use super::{refuse_name, schedule};
 use crate::backup::Upload;
 use crate::backup::archive::{ExposedSecret, Header};
 use crate::backup::directory::{self, FileUpload};
+use crate::change::{Driver, Halt, Later, Proposal, Question};
 use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
 use crate::files;
@@ -21,7 +22,7 @@ use crate::kube::volumes::{Coverage, coverage};
 use crate::kube::{Application, ArchiveEntry, Export, FailedBackup};
 use crate::ledger::{AttemptState, Backup, BackupFile, BackupPart, Goal, Purpose, Run, Target, plan};
 use crate::run::Command;
-use crate::site::{ChangeOptions, ConnectOptions, Connected, Intent, Supplies};
+use crate::site::Connected;
 
 /// How many backups outside the cluster the log remembers.
 const LOGGED: usize = 500;
@@ -29,7 +30,6 @@ const LOGGED: usize = 500;
 pub struct AppBackupOptions {
     pub cluster: WhichCluster,
     pub name: String,
-    pub connect: ConnectOptions,
     /// A file or directory on this machine.
     pub to: Option<PathBuf>,
     /// A file with the fields of `spec.backups`.
@@ -45,8 +45,8 @@ enum Place {
 }
 
 /// Takes one backup: to the file or destination that is named, and else to the application's backup volumes.
-pub async fn run(options: AppBackupOptions, events: Events) -> Result<BackupRow, JobError> {
-    let AppBackupOptions { cluster: which, name, connect, to, settings, stop } = options;
+pub async fn run(driver: &Driver, options: AppBackupOptions) -> Result<BackupRow, Halt> {
+    let AppBackupOptions { cluster: which, name, to, settings, stop } = options;
     refuse_name(&name)?;
     let cluster = which.read()?;
     let settings = Settings::of(&cluster, settings.as_deref())?;
@@ -54,14 +54,12 @@ pub async fn run(options: AppBackupOptions, events: Events) -> Result<BackupRow,
         && files::look_at_output(path)?.is_there
     {
         return Err(JobError::new(Kind::Declined, format!("{} exists already", path.display()))
-            .hint("name a new file, or a directory"));
+            .hint("name a new file, or a directory")
+            .into());
     }
-    let change = ChangeOptions { intent: Intent::Run, json: false, confirm: Box::new(|_| true), connect };
     let reached = match &which {
-        WhichCluster::File(_) if to.is_some() && !stop => {
-            ReachedCluster::to_read(cluster, &change.connect, &events).await?
-        }
-        _ => ReachedCluster::to_change(&which, cluster, Command::AppBackup, &change, &events).await?,
+        WhichCluster::File(_) if to.is_some() && !stop => ReachedCluster::to_read(driver, cluster).await?,
+        _ => ReachedCluster::to_change(driver, &which, Command::AppBackup).await?,
     };
     let mut opened = reached.open(&name).await?;
     let place = match (to, &settings) {
@@ -72,19 +70,23 @@ pub async fn run(options: AppBackupOptions, events: Events) -> Result<BackupRow,
         }
         (None, Some(_)) if stop => {
             return Err(JobError::new(Kind::Usage, "--stop does not apply to the backups of the cluster file")
-                .hint("set spec.backups.stop, or add --to FILE"));
+                .hint("set spec.backups.stop, or add --to FILE")
+                .into());
         }
         (None, Some(settings)) => {
-            let entry = schedule::install_and_run(&reached, &mut opened.application, settings).await?;
-            warn_left_out(&entry.left_out, &events);
+            let entry = schedule::install_and_run(driver, &reached, &mut opened.application, settings).await?;
+            warn_left_out(&entry.left_out, &driver.events);
             return Ok(BackupRow::of_archive(&entry));
         }
     };
     let scheduled = matches!(place, Place::Destination(..));
     let stop = stop || (scheduled && settings.as_ref().is_some_and(|settings| settings.backups.stop));
     let (kubectl, mut stored) = (opened.application.kubectl.clone(), opened.application.stored.clone());
-    let result = take(&reached, opened, place, settings.as_ref(), stop).await;
-    if let Some(error) = result.as_ref().err().filter(|_| scheduled) {
+    let result = take(driver, &reached, opened, place, settings.as_ref(), stop).await;
+    if let Err(Halt::Failed(error)) = &result
+        && scheduled
+        && driver.may_change()
+    {
         let (time, reason) = (OffsetDateTime::now_utc().unix_timestamp(), crate::printable::chain(error));
         let failure = FailedBackup { time, reason, details: error.details.clone() };
         // If this fails too, kk status still reports the backup as late.
@@ -94,32 +96,34 @@ pub async fn run(options: AppBackupOptions, events: Events) -> Result<BackupRow,
 }
 
 async fn take(
+    driver: &Driver,
     reached: &ReachedCluster,
     opened: Opened,
     place: Place,
     settings: Option<&Settings>,
     stop: bool,
-) -> Result<BackupRow, JobError> {
+) -> Result<BackupRow, Halt> {
     let Opened { application, ledger, snapshot, .. } = opened;
     let (name, connected) = (application.name().to_owned(), &reached.connected);
     let refusal = |refusal| refused(format!("{name} cannot be backed up"), &name, &ledger, &refusal);
     if let Some(attempt) =
         ledger.attempts.last().filter(|last| last.state == AttemptState::Running && last.goal != Goal::Backup)
     {
-        return Err(refusal(plan::Refusal::Unfinished { version: attempt.version.clone() }));
+        return Err(refusal(plan::Refusal::Unfinished { version: attempt.version.clone() }).into());
     }
     let running = ledger.running().ok_or_else(|| refusal(plan::Refusal::NotDeployed))?;
     let Coverage { parts, left_out } = coverage(&name, &snapshot, &ledger, &running.version, stop);
     if parts.is_empty() {
-        return Err(
-            JobError::new(Kind::Preflight, format!("a backup of {name} would contain no data")).details(left_out)
-        );
+        return Err(JobError::new(Kind::Preflight, format!("a backup of {name} would contain no data"))
+            .details(left_out)
+            .into());
     }
     warn_left_out(&left_out, &connected.events);
     let purpose = if matches!(place, Place::Volumes) { Purpose::Manual } else { Purpose::Archive };
     let plan = plan::backup(&ledger, parts.clone(), purpose, stop).map_err(refusal)?;
-    let stages = stages(reached, &name, &plan);
-    let mut run = Run::new(application, ledger, plan);
+    let (mut run, plan) = planned(reached, application, ledger, plan);
+    let mut approval =
+        driver.approve(connected, Proposal::new([&plan], Question::None).about(&name).later(Later::Recovery)).await?;
     let id = run.id.clone();
     let location = match &place {
         Place::Volumes => String::new(),
@@ -147,7 +151,7 @@ async fn take(
     };
     let version = run.plan.version.as_ref().map(|version| version.name().to_owned());
     let (taken, change) = (run.target.now(), Change::new(&reached.cluster, connected, run));
-    change.execute(Command::AppBackup.about(&name), Supplies::none(), &stages).await?;
+    change.execute(approval.next_plan()?, &approval).await?;
 
     let mut run = change.run().await;
     let Some((size, sha256)) = run.target.exported else {

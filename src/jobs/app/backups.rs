@@ -4,19 +4,19 @@ use std::path::Path;
 
 use serde::Serialize;
 
-use super::approval::approved;
-use super::change::{carry_out, refused, stages};
+use super::change::{planned, propose_and_run, refused};
 use super::destination::{Destination, Settings};
 use super::list::timestamp;
 use super::reached::{Opened, ReachedCluster, Seen};
-use super::{AppChangeOptions, AppLookOptions, AppOutcome, not_there, refuse_name};
+use super::{AppLookOptions, not_there, refuse_name};
+use crate::change::{Driver, Halt, Proposal, Question};
 use crate::digest::Digest;
 use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
+use crate::jobs::other_cluster::WhichCluster;
 use crate::kube::ArchiveEntry;
-use crate::ledger::{Backup, BackupPart, Purpose, Run, plan};
+use crate::ledger::{Backup, BackupPart, Purpose, plan};
 use crate::run::Command;
-use crate::site::Intent;
 use crate::{backup, printable, say};
 
 #[derive(Clone, Debug, Serialize)]
@@ -121,45 +121,44 @@ pub async fn list(
 
 /// Asks, and deletes one backup from the backup volumes or the destination.
 pub async fn delete(
-    options: AppChangeOptions,
+    driver: &Driver,
+    which: &WhichCluster,
+    name: &str,
     id: &str,
     settings: Option<&Path>,
-    events: Events,
-) -> Result<AppOutcome, JobError> {
-    let AppChangeOptions { cluster: which, name, change } = options;
-    refuse_name(&name)?;
-    let cluster = which.read()?;
-    approved(&cluster, &change.intent)?;
-    let reached = ReachedCluster::to_change(&which, cluster, Command::AppBackup, &change, &events).await?;
-    let Opened { mut application, mut ledger, exists, .. } = reached.api().open(&name, &events).await?;
+) -> Result<(), Halt> {
+    refuse_name(name)?;
+    driver.require_signature(&which.read()?)?;
+    let reached = ReachedCluster::to_change(driver, which, Command::AppBackup).await?;
+    let Opened { mut application, mut ledger, exists, .. } = reached.api().open(name, &driver.events).await?;
     let question = say!("Delete it?");
     if let Some(backup) = ledger.backup(id).cloned() {
-        reached.connected.site.add_bundles(&name, &mut ledger)?;
-        let refusal = |refusal| refused(format!("the backup {id} cannot be deleted"), &name, &ledger, &refusal);
+        reached.connected.site.add_bundles(name, &mut ledger)?;
+        let refusal = |refusal| refused(format!("the backup {id} cannot be deleted"), name, &ledger, &refusal);
         let plan = plan::delete_backup(&ledger, &backup).map_err(refusal)?;
-        let mut about = say!("This deletes the backup {id} of {name} permanently.\n", id, name);
-        if let Some(version) =
-            ledger.deployments.iter().find(|one| one.backup.as_deref() == Some(id)).map(|one| one.version.name())
-        {
-            about += &say!("A rollback from {version} can then no longer restore the data.\n", version);
-        }
-        let shown = (stages(&reached, &name, &plan), about, question);
-        return carry_out(&reached, Command::AppBackup, &change, shown, Run::new(application, ledger, plan)).await;
+        let needed_by = ledger
+            .deployments
+            .iter()
+            .find(|one| one.backup.as_deref() == Some(id))
+            .map(|one| one.version.name().to_owned());
+        let summary = |language| {
+            let warning = |version: &String| say!(in language, "A rollback from {version} can then no longer restore the data.\n", version);
+            say!(in language, "This deletes the backup {id} of {name} permanently.\n", id, name)
+                + &needed_by.as_ref().map(warning).unwrap_or_default()
+        };
+        return propose_and_run(driver, &reached, planned(&reached, application, ledger, plan), summary, question)
+            .await;
     }
-    let settings = Settings::of(&reached.cluster, settings)?.ok_or_else(|| unknown(&name, id))?;
-    let destination = settings.destination(&reached.connected.hosts, &name)?;
+    let settings = Settings::of(&reached.cluster, settings)?.ok_or_else(|| unknown(name, id))?;
+    let destination = settings.destination(&reached.connected.hosts, name)?;
     if destination.list().await?.iter().all(|backup| backup.id != id) {
-        return Err(unknown(&name, id));
+        return Err(unknown(name, id).into());
     }
     let location = destination.location(id);
-    let about = say!("This deletes {location} permanently.\n", location);
-    match change.intent {
-        Intent::Run => change.agree(&(about + &question))?,
-        Intent::Show => return Ok(AppOutcome { run: None, text: about }),
-        Intent::Save(_) | Intent::RunSaved(_) => {
-            return Err(JobError::new(Kind::Usage, "a backup outside the cluster is not deleted by a saved plan"));
-        }
-    }
+    let summary = |language| say!(in language, "This deletes {location} permanently.\n", location);
+    driver
+        .approve(&reached.connected, Proposal::new([], Question::Required(question)).about(name).summary(summary))
+        .await?;
     delete_at(&destination, id.to_owned()).await?;
     if exists {
         application
@@ -167,7 +166,7 @@ pub async fn delete(
             .update_archives(&application.kubectl, |log| log.entries.retain(|entry| entry.id != id))
             .await?;
     }
-    Ok(AppOutcome { run: None, text: String::new() })
+    Ok(())
 }
 
 /// Returns where the backup was.

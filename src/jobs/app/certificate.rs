@@ -8,6 +8,7 @@ use time::OffsetDateTime;
 use crate::disk::{self, DocumentKind};
 use crate::error::{JobError, Kind};
 use crate::install::certs::{Pair, check_without_ca, read_pem};
+use crate::plan::summary::Certificate;
 use crate::quantity;
 use crate::site::{NewKeys, Site};
 

@@ -4,19 +4,20 @@ use std::sync::Arc;
 
 use tokio::sync::{MappedMutexGuard, Mutex, MutexGuard};
 
-use super::AppOutcome;
 use super::reached::ReachedCluster;
+use crate::change::{Approval, ApprovedPlan, Driver, Halt, Later, Proposal, Question};
 use crate::cluster::Cluster;
 use crate::error::{JobError, Kind};
 use crate::event::Event;
 use crate::kube::Application;
+use crate::language::Language;
 use crate::ledger::plan::Refusal;
 use crate::ledger::{self, Action, Failure, Goal, Ledger, Purpose, Run};
+use crate::plan::Plan;
 use crate::plan::application::{Supply, change, keys, title};
-use crate::plan::{Plan, Preview};
 use crate::quantity;
-use crate::run::{Command, Invocation, RunSummary};
-use crate::site::{ChangeOptions, Connected, Supplies};
+use crate::run::Command;
+use crate::site::Connected;
 
 struct State {
     run: Run<Application>,
@@ -43,18 +44,13 @@ impl<'a> Change<'a> {
     }
 
     /// Runs `plan`, which was made from this change's actions. If one fails, the application is brought back to a running state.
-    pub async fn execute(
-        &self,
-        invocation: Invocation,
-        supplies: Supplies,
-        plan: &Plan,
-    ) -> Result<RunSummary, JobError> {
-        let result = match self.attempt(invocation, supplies, plan).await {
-            Ok(summary) => {
+    pub async fn execute(&self, plan: ApprovedPlan<'_>, approval: &Approval<'_>) -> Result<(), JobError> {
+        let result = match self.attempt(plan).await {
+            Ok(()) => {
                 self.notes().await.into_iter().for_each(|message| self.connected.events.emit(Event::Note { message }));
-                Ok(summary)
+                Ok(())
             }
-            Err(error) => Err(self.recover(error).await),
+            Err(error) => Err(self.recover(error, approval).await),
         };
         let state = self.state.lock().await;
         // After a missing answer, the ledger in memory may be ahead of the one in the cluster.
@@ -65,10 +61,10 @@ impl<'a> Change<'a> {
         result
     }
 
-    async fn attempt(&self, invocation: Invocation, supplies: Supplies, plan: &Plan) -> Result<RunSummary, JobError> {
+    async fn attempt(&self, plan: ApprovedPlan<'_>) -> Result<(), JobError> {
         self.state.lock().await.failed = None;
         let state = self.state.clone();
-        let pending = self.connected.run(invocation).with(supplies).acting(Box::new(move |index| {
+        let plan = plan.acting(Box::new(move |index| {
             let state = state.clone();
             Box::pin(async move {
                 let mut state = state.lock_owned().await;
@@ -76,14 +72,12 @@ impl<'a> Change<'a> {
                 result.map_err(|failure| state.failed.insert((index, failure)).1.message.clone())
             })
         }));
-        let result = pending.execute(plan).await;
+        let result = plan.execute(self.connected).await;
         let State { run, failed } = &*self.state.lock().await;
         let Some((action, failure)) =
             failed.as_ref().and_then(|(index, failure)| Some((run.plan.actions.get(*index)?, failure)))
         else {
-            let mut summary = result?;
-            summary.hosts.entry(run.target.kubectl.machine.name().to_owned()).or_default();
-            return Ok(summary);
+            return result.map(drop);
         };
         let kind = match action {
             Action::Validate if failure.certain => Kind::Preflight,
@@ -100,7 +94,7 @@ impl<'a> Change<'a> {
     }
 
     /// Adds to an error what became of the application.
-    async fn recover(&self, error: JobError) -> JobError {
+    async fn recover(&self, error: JobError, approval: &Approval<'_>) -> JobError {
         let (name, mut state) = (&self.name, self.state.lock().await);
         let unanswered = || format!("when the cluster answers, run the same command again, or kk app rollback {name}");
         let Some((_, failure)) = &state.failed else { return error };
@@ -140,8 +134,9 @@ impl<'a> Change<'a> {
         let stages = change(self.cluster, name, Supply::default(), &plan);
         state.run.follow(plan);
         drop(state);
-        match self.attempt(Command::AppRollback.about(name), Supplies::none(), &stages).await {
-            Ok(_) => {
+        let rollback = async { self.attempt(approval.later(&stages)?.named(Command::AppRollback.about(name))).await };
+        match rollback.await {
+            Ok(()) => {
                 let version = self.run().await.plan.version.clone();
                 let state = version.map_or_else(
                     || format!("{name} is removed again"),
@@ -187,30 +182,31 @@ impl<'a> Change<'a> {
     }
 }
 
-/// Shows a plan that needs no bundle, or asks and runs it. `about` says what it does to the data, in English and for the operator.
-pub async fn carry_out(
+/// Has a change approved that needs no bundle, and runs it. `summary` says what it does to the data.
+pub async fn propose_and_run(
+    driver: &Driver,
     reached: &ReachedCluster,
-    command: Command,
-    options: &ChangeOptions,
-    (plan, about, question): (Plan, String, String),
-    run: Run<Application>,
-) -> Result<AppOutcome, JobError> {
-    let (ReachedCluster { cluster, connected, .. }, invocation) = (reached, command.about(run.target.name()));
-    let preview = async {
-        let preview = connected.would_change(&plan).await?;
-        Ok(Preview { spoken: format!("{about}\n{}", preview.spoken), ..preview })
-    };
-    if let Some(text) = options.shown(invocation.clone(), cluster, &[&plan], None, preview).await? {
-        return Ok(AppOutcome { run: None, text });
-    }
-    options.agree(&format!("{about}{question}"))?;
-    let run = Change::new(cluster, connected, run).execute(invocation, Supplies::none(), &plan).await?;
-    Ok(AppOutcome { run: Some(run), text: String::new() })
+    (run, plan): (Run<Application>, Plan),
+    summary: impl Fn(Language) -> String,
+    question: String,
+) -> Result<(), Halt> {
+    let proposal = Proposal::new([&plan], Question::Required(question))
+        .about(run.target.name())
+        .summary(summary)
+        .later(Later::Recovery);
+    let mut approval = driver.approve(&reached.connected, proposal).await?;
+    Ok(Change::new(&reached.cluster, &reached.connected, run).execute(approval.next_plan()?, &approval).await?)
 }
 
-/// The stages of a plan that brings nothing from a bundle.
-pub fn stages(reached: &ReachedCluster, name: &str, plan: &ledger::Plan) -> Plan {
-    change(&reached.cluster, name, Supply::default(), plan)
+/// The run of these actions, and its plan, which brings nothing from a bundle.
+pub fn planned(
+    reached: &ReachedCluster,
+    application: Application,
+    ledger: Ledger,
+    actions: ledger::Plan,
+) -> (Run<Application>, Plan) {
+    let plan = change(&reached.cluster, application.name(), Supply::default(), &actions);
+    (Run::new(application, ledger, actions), plan)
 }
 
 /// The error for a plan that cannot be made. `what` begins it: "shop cannot be rolled back".

@@ -2,16 +2,16 @@
 
 use std::path::PathBuf;
 
-use super::approval::approved;
 use super::bundled::Bundled;
 use super::change::Change;
-use super::deployment::{self, PlannedDeployment, Request};
+use super::deployment::{self, Request};
 use super::reached::{Api, Opened, demand};
+use super::refuse_name;
 use super::registry::{self, Images};
 use super::settings::{self, Fallback};
 use super::source::{Source, is_non_root};
-use super::{AppOutcome, refuse_name};
 use crate::backup::archive::Header;
+use crate::change::{AllowedHosts, Driver, Halt, Later};
 use crate::cluster::Cluster;
 use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
@@ -27,7 +27,6 @@ use crate::plan::InstallExtent;
 use crate::plan::application::{Supply, change};
 use crate::run::Command;
 use crate::say;
-use crate::site::{AllowedHosts, NewKeys};
 
 pub struct AppDeployOptions {
     pub cluster: WhichCluster,
@@ -44,29 +43,29 @@ pub struct AppDeployOptions {
 }
 
 /// Verifies the bundle, plans, asks, and runs the plan. With a `backup`, a new application gets its settings and secrets.
-pub async fn run(options: &AppDeployOptions, backup: Option<&Header>, events: Events) -> Result<AppOutcome, JobError> {
+pub async fn run(driver: &Driver, options: &AppDeployOptions, backup: Option<&Header>) -> Result<(), Halt> {
+    let events = &driver.events;
     if options.install.bundle.is_empty() {
-        return Err(JobError::new(Kind::Usage, "name the bundle with the application: -a FILE"));
+        return Err(JobError::new(Kind::Usage, "name the bundle with the application: -a FILE").into());
     }
-    let opened = open(options, &events).await?;
+    let opened = open(options, events).await?;
     let mut bundled = Bundled::of(&opened.bundle)?;
     let name = options.name.clone().unwrap_or_else(|| bundled.name.clone());
     refuse_name(&name)?;
     let path = options.settings.clone().unwrap_or_else(|| settings::place(&opened.cluster, &name));
     let fallback = backup.map_or(Fallback::Defaults, Fallback::Backup);
-    let answers = settings::complete(&path, settings::text(&path)?.as_deref(), &bundled.spec, fallback, &events)?;
+    let answers = settings::complete(&path, settings::text(&path)?.as_deref(), &bundled.spec, fallback, events)?;
     let push = options.install.push_images;
     let images = match &options.cluster {
         WhichCluster::File(_) => refuse_no_registry(&opened.cluster, push).map(|()| Images::default())?,
-        WhichCluster::Kubeconfig(_) => options.registry.images(opened.bundle.inventory(), push, &events)?,
+        WhichCluster::Kubeconfig(_) => options.registry.images(opened.bundle.inventory(), push, events)?,
     };
     let in_bundle = bundled.spec.own_images();
     bundled.spec = images.name(bundled.spec)?;
-    let approver = approved(&opened.cluster, &options.install.change.intent)?;
-    let mut installation = opened.connect(Command::AppDeploy, AllowedHosts::Own, &options.install, &events).await?;
+    let installation = opened.connect(driver, Command::AppDeploy, AllowedHosts::Own).await?;
     let tools = tools(&options.cluster, &installation)?;
     let api = Api { cluster: &installation.cluster, hosts: &installation.connected.hosts, tools: &tools };
-    let (mut opened, site) = (api.open(&name, &events).await?, &installation.connected.site);
+    let (mut opened, site) = (api.open(&name, events).await?, &installation.connected.site);
     site.add_bundles(&name, &mut opened.ledger)?;
 
     let renamed = in_bundle.into_iter().zip(bundled.spec.own_images());
@@ -88,10 +87,10 @@ pub async fn run(options: &AppDeployOptions, backup: Option<&Header>, events: Ev
         backup,
         pull: images.account,
         site,
-        new_keys: NewKeys::of(&options.install.change.intent),
-        events: &events,
+        new_keys: driver.new_keys(),
+        events,
     };
-    let PlannedDeployment { plan: actions, english, spoken } = deployment::plan(&mut opened, request).await?;
+    let deployment = deployment::plan(&mut opened, request).await?;
 
     let unmirrored = match &options.cluster {
         WhichCluster::File(_) if push => unmirrored(&installation.cluster, inventory, site.installed()?.as_ref()),
@@ -101,30 +100,25 @@ pub async fn run(options: &AppDeployOptions, backup: Option<&Header>, events: Ev
         WhichCluster::File(_) => installation.with_inputs(|inputs| Supply::of(inputs, push, &unmirrored))?,
         WhichCluster::Kubeconfig(_) => Supply::from_registry(images.push),
     };
-    let mut plan = change(&installation.cluster, &name, supply, &actions);
-    let question = format!("{spoken}\n{}", say!("Deploy it?"));
-    if let Some(text) = installation.approve(&mut plan, (&english, &spoken), &question, &options.install.change).await?
-    {
-        return Ok(AppOutcome { run: None, text });
-    }
+    let mut plan = change(&installation.cluster, &name, supply, &deployment.plan);
+    let proposal = installation.propose(&mut plan, say!("Deploy it?")).await?;
+    let proposal = proposal.summary(|language| deployment.summary(language)).later(Later::Recovery);
+    let mut approval = driver.approve(&installation.connected, proposal).await?;
+    installation.accept()?;
     let (Installation { cluster, connected, bundle, .. }, Opened { application, ledger, .. }) = (&installation, opened);
     connected.site.keep_application_inventory(bundle.inventory())?;
     connected.site.add_application_registries(unmirrored)?;
     digest.map_or(Ok(()), |digest| connected.site.keep_application_source(&name, &digest, &source))?;
-    let version = &source.bundled.spec.version;
-    let about = match &approver {
-        Some(key) => format!("{name} {version}, approved by {key}"),
-        None => format!("{name} {version}"),
-    };
+    let invocation = Command::AppDeploy.about(format!("{name} {}", source.bundled.spec.version));
     let unscheduled = cluster.spec.backups.is_set() && application.stored.archives.schedule.is_none();
-    let change = Change::new(cluster, connected, Run::new(application, ledger, actions));
-    let run = change.execute(Command::AppDeploy.about(about), supplies(bundle, connected), &plan).await?;
+    let change = Change::new(cluster, connected, Run::new(application, ledger, deployment.plan));
+    change.execute(approval.next_plan()?.named(invocation).with(supplies(bundle, connected)), &approval).await?;
     if unscheduled && backup.is_none() && application::schedule::period(&cluster.spec.backups).is_some() {
         events.emit(Event::Warning {
             message: format!("{name} has no scheduled backups yet: run kk app backup {name}."),
         });
     }
-    Ok(AppOutcome { run: Some(run), text: String::new() })
+    Ok(())
 }
 
 /// The cluster, and the verified bundle.

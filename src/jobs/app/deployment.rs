@@ -1,17 +1,16 @@
 //! Plans a deployment from a vendor's application and a site's settings, and checks it against the cluster. Changes nothing there.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use secrecy::SecretString;
 
-use super::certificate;
 use super::change::refused;
 use super::prepared::{Place, PreparedVersion};
 use super::reached::Opened;
 use super::settings::SiteSettings;
 use super::source::Source;
-use super::{charts, restore};
+use super::{certificate, charts, restore};
 use crate::backup::archive::Header;
 use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
@@ -21,8 +20,7 @@ use crate::kube::Kubectl;
 use crate::language::Language;
 use crate::ledger::plan::{DeployOptions, deploy};
 use crate::ledger::{Action, BundleId, Failure, Ledger, Plan, Version};
-use crate::plan::summary::Certificate;
-use crate::plan::summary::{self, Extras};
+use crate::plan::summary::{self, Certificate, Extras};
 use crate::site::{NewKeys, Site};
 
 /// What is to be deployed.
@@ -43,12 +41,15 @@ pub struct Request<'a> {
 /// A deployment that can run.
 pub struct PlannedDeployment {
     pub plan: Plan,
-    /// What it does, in English and in the operator's language.
-    pub english: String,
-    pub spoken: String,
+    summaries: BTreeMap<Language, String>,
 }
 
 impl PlannedDeployment {
+    /// What it does.
+    pub fn summary(&self, language: Language) -> String {
+        self.summaries.get(&language).cloned().unwrap_or_default()
+    }
+
     /// False if the application already is as it should be, except perhaps for the Secrets of the site.
     fn changes(&self) -> bool {
         self.plan.actions.iter().any(|action| matches!(action, Action::Begin))
@@ -84,9 +85,9 @@ pub async fn plan(opened: &mut Opened, request: Request<'_>) -> Result<PlannedDe
     application.delivery = delivery;
     let notes = source.bundled.texts.get(&source.bundled.spec.notes).map(String::as_str);
     let extras = Extras { notes, certificate: certificate.as_ref().filter(|_| is_new) };
-    let about = |language| summary::deployment(language, &name, ledger, &plan, &extras);
-    let (english, spoken) = (about(Language::English), about(Language::spoken()));
-    let mut planned = PlannedDeployment { plan, english, spoken };
+    let summary = |language| (language, summary::deployment(language, &name, ledger, &plan, &extras));
+    let mut planned =
+        PlannedDeployment { summaries: [Language::default(), Language::spoken()].map(summary).into(), plan };
     if !planned.changes() && (is_new || application.delivery.pull.is_some()) {
         planned.plan.actions.insert(0, Action::StoreSiteSecrets);
     }

@@ -1,6 +1,5 @@
 //! `kk app`: a vendor's application on a cluster. The commands ask [`crate::ledger`] for a plan, have it approved, and run it.
 
-mod approval;
 pub mod backup;
 pub mod backups;
 mod bundled;
@@ -32,31 +31,15 @@ use crate::cluster::names;
 use crate::error::{JobError, Kind};
 use crate::ledger::{Failure, Role};
 use crate::printable;
-use crate::run::RunSummary;
-use crate::site::{ChangeOptions, ConnectOptions};
+use crate::site::ConnectOptions;
 
 /// The longest name of an application: those of its releases begin with it.
 const LONGEST_NAME: usize = 40;
-
-/// The options of a command that changes a deployed application.
-pub struct AppChangeOptions {
-    pub cluster: WhichCluster,
-    pub name: String,
-    pub change: ChangeOptions,
-}
 
 /// The options of a command that only reads.
 pub struct AppLookOptions {
     pub cluster: WhichCluster,
     pub connect: ConnectOptions,
-}
-
-/// The result of a change.
-pub struct AppOutcome {
-    /// `None` after a dry run.
-    pub run: Option<RunSummary>,
-    /// The plan of a dry run.
-    pub text: String,
 }
 
 impl From<Failure> for JobError {

@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use crate::change::{Driver, Reach, on_this_machine};
 use crate::cluster::Cluster;
 use crate::error::{JobError, Kind};
 use crate::event::Events;
@@ -11,8 +12,7 @@ use crate::jobs::other_cluster::{self, ClientPrograms, WhichCluster};
 use crate::kube::{Application, Kubectl, Snapshot};
 use crate::ledger::{Failure, Ledger, Observed};
 use crate::run::Command;
-use crate::site::hosts_claim::{beside_others, this_machine, who_answers};
-use crate::site::{ChangeOptions, ConnectOptions, Connected, Hosts, Site, on_this_machine};
+use crate::site::{ConnectOptions, Connected, Hosts, Site};
 
 /// The hosts on which kubectl can run.
 #[derive(Clone, Copy)]
@@ -79,38 +79,24 @@ pub struct ReachedCluster {
 }
 
 impl ReachedCluster {
-    /// For a change that needs no bundle.
-    pub async fn to_change(
-        which: &WhichCluster,
-        cluster: Cluster,
-        command: Command,
-        change: &ChangeOptions,
-        events: &Events,
-    ) -> Result<Self, JobError> {
-        let (connected, tools) = match which {
-            WhichCluster::File(_) => {
-                let site = Site::of_cluster(&cluster)?;
-                let lock = site.lock(command)?;
-                let connected = who_answers(&cluster, site, lock, change, events).await?;
-                (connected, Tools::on_control_plane(HelmHome::Applications))
-            }
-            WhichCluster::Kubeconfig(_) => {
-                let site = Site::open(&cluster)?;
-                let lock = site.lock(command)?;
-                let find = if command == Command::AppBackup { ClientPrograms::to_look } else { ClientPrograms::find };
-                let tools = other_cluster::tools(&cluster, &site, &find(&site)?)?;
-                (this_machine(&cluster, site, lock, change, events), tools)
-            }
+    /// Connects for a change that needs no bundle.
+    pub async fn to_change(driver: &Driver, which: &WhichCluster, command: Command) -> Result<Self, JobError> {
+        let cluster = which.read()?;
+        let site = if cluster.is_of_kubeconfig() { Site::open(&cluster)? } else { Site::of_cluster(&cluster)? };
+        let connected =
+            driver.connect(command, &cluster, site, Reach::AnyOf(cluster.spec.hosts.iter().collect())).await?;
+        let find = if command == Command::AppBackup { ClientPrograms::to_look } else { ClientPrograms::find };
+        let tools = match which {
+            WhichCluster::File(_) => Tools::on_control_plane(HelmHome::Applications),
+            WhichCluster::Kubeconfig(_) => other_cluster::tools(&cluster, &connected.site, &find(&connected.site)?)?,
         };
         Ok(Self { cluster, connected, tools })
     }
 
-    /// For a backup that changes nothing. It does not keep others from working on the hosts.
-    pub async fn to_read(cluster: Cluster, connect: &ConnectOptions, events: &Events) -> Result<Self, JobError> {
-        let site = Site::of_cluster(&cluster)?;
-        let lock = site.lock(Command::AppBackup)?;
-        let (hosts, _) = site.reach(&cluster, &cluster.control_planes(), connect).await?;
-        let connected = beside_others(&cluster, site, lock, hosts, connect.clone(), events.clone()).await?;
+    /// Connects for a backup that changes nothing, and so lets others work on the hosts.
+    pub async fn to_read(driver: &Driver, cluster: Cluster) -> Result<Self, JobError> {
+        let reach = Reach::Shared(cluster.control_planes());
+        let connected = driver.connect(Command::AppBackup, &cluster, Site::of_cluster(&cluster)?, reach).await?;
         Ok(Self { cluster, connected, tools: Tools::on_control_plane(HelmHome::Applications) })
     }
 
@@ -118,9 +104,10 @@ impl ReachedCluster {
         Api { cluster: &self.cluster, hosts: &self.connected.hosts, tools: &self.tools }
     }
 
-    /// Opens an application that must exist.
+    /// Opens an application that must exist, with the bundles that the site has recorded for it.
     pub async fn open(&self, name: &str) -> Result<Opened, JobError> {
-        let opened = self.api().open(name, &self.connected.events).await?;
+        let mut opened = self.api().open(name, &self.connected.events).await?;
+        self.connected.site.add_bundles(name, &mut opened.ledger)?;
         if opened.exists { Ok(opened) } else { Err(super::not_there(name)) }
     }
 }

@@ -8,21 +8,21 @@ use std::sync::Arc;
 use secrecy::{ExposeSecret, SecretString};
 use serde_json::{Value, json};
 
-use super::approval::approved;
 use super::backups::unknown;
-use super::change::{carry_out, refused, stages};
+use super::change::{planned, propose_and_run, refused};
 use super::deploy::{self, AppDeployOptions};
 use super::destination::Settings;
 use super::reached::{Opened, ReachedCluster, Seen};
-use super::{AppOutcome, refuse_name};
+use super::refuse_name;
 use crate::backup::archive::{ArchiveError, Header};
+use crate::change::{Driver, Halt};
 use crate::error::{JobError, Kind};
 use crate::event::{Event, Events, phase};
 use crate::kube::{Application, ArchiveSource, volumes};
-use crate::ledger::{Backup, BackupPart, Ledger, Purpose, Run, Version, plan};
+use crate::ledger::{Backup, BackupPart, Ledger, Purpose, Version, plan};
 use crate::plan::summary;
 use crate::run::Command;
-use crate::site::{Intent, read_backup_keys};
+use crate::site::read_backup_keys;
 use crate::{disk, printable, say};
 
 pub struct AppRestoreOptions {
@@ -44,46 +44,48 @@ struct Archive {
 }
 
 /// Verifies the backup, deploys the application if it is not there, asks, and restores.
-pub async fn run(options: AppRestoreOptions, events: Events) -> Result<AppOutcome, JobError> {
+pub async fn run(driver: &Driver, options: &AppRestoreOptions) -> Result<(), Halt> {
     let AppDeployOptions { cluster: which, install, .. } = &options.deploy;
-    let (name, change) = (options.deploy.name.as_deref().unwrap_or(&options.name), &install.change);
+    let (name, events) = (options.deploy.name.as_deref().unwrap_or(&options.name), &driver.events);
     [name, &options.name].into_iter().try_for_each(refuse_name)?;
-    approved(&which.read()?, &change.intent)?;
-    let seen = Seen::by(which, &change.connect).await?;
-    let archive = find_archive(&seen, &options, &events).await?;
+    driver.require_signature(&which.read()?)?;
+    let seen = Seen::by(which, &driver.connect).await?;
+    let archive = find_archive(&seen, options, events).await?;
     let is_deployed = match (&archive, install.bundle.is_empty()) {
         (_, true) => true,
-        _ => seen.api().load(name, &events).await?.1.is_some_and(|ledger| ledger.running().is_some()),
+        _ => seen.api().load(name, events).await?.1.is_some_and(|ledger| ledger.running().is_some()),
     };
     if !is_deployed {
-        let deployed =
-            deploy::run(&options.deploy, archive.as_ref().map(|archive| &archive.header), events.clone()).await?;
-        if !matches!(change.intent, Intent::Run) {
+        if driver.is_reviewed() {
             let message =
                 "This plan covers the deployment. Once that has run, the same command plans the restore.".to_owned();
             events.emit(Event::Warning { message });
+        }
+        deploy::run(driver, &options.deploy, archive.as_ref().map(|archive| &archive.header)).await?;
+        if driver.is_reviewed() {
             // Exit code 0 would say that the data is back.
-            return deployed.run.map_or(Ok(AppOutcome { run: None, text: deployed.text }), |_| {
-                Err(JobError::new(Kind::Declined, format!("{name} is deployed, and its data is not restored yet")))
-            });
+            return Err(
+                JobError::new(Kind::Declined, format!("{name} is deployed, and its data is not restored yet")).into()
+            );
         }
     }
-    let reached = ReachedCluster::to_change(which, which.read()?, Command::AppRestore, change, &events).await?;
+    let reached = ReachedCluster::to_change(driver, which, Command::AppRestore).await?;
     let Opened { mut application, mut ledger, exists, mut observed, snapshot } =
-        reached.api().open(name, &events).await?;
+        reached.api().open(name, events).await?;
     if !exists || (ledger.removed && ledger.candidate.is_none()) {
         return Err(JobError::new(
             Kind::Preflight,
             format!("{name} is not deployed on this cluster; nothing was changed"),
         )
-        .hint("add -a BUNDLE to deploy it first"));
+        .hint("add -a BUNDLE to deploy it first")
+        .into());
     }
     reached.connected.site.add_bundles(name, &mut ledger)?;
     volumes::find_lost(&application.kubectl, &snapshot, &ledger, &mut observed).await?;
     let backup = match archive {
         Some(Archive { source, header }) => {
             application.source = Some(source);
-            warn_about(&header, &application, &ledger, &events);
+            warn_about(&header, &application, &ledger, events);
             Arc::new(adapt(&header, name, &ledger)?)
         }
         None => ledger.backup(&options.backup).cloned().ok_or_else(|| unknown(name, &options.backup))?,
@@ -91,8 +93,15 @@ pub async fn run(options: AppRestoreOptions, events: Events) -> Result<AppOutcom
     refuse_unrestorable(&backup, &observed.lost_claims)?;
     let refusal = |refusal| refused(format!("the backup {} cannot be restored", backup.id), name, &ledger, &refusal);
     let plan = plan::restore(&ledger, &observed, &backup).map_err(refusal)?;
-    let shown = (stages(&reached, name, &plan), summary::return_to(name, &ledger, &plan), say!("Restore it?"));
-    carry_out(&reached, Command::AppRestore, change, shown, Run::new(application, ledger, plan)).await
+    let summary = |language| summary::return_to(language, name, &ledger, &plan);
+    propose_and_run(
+        driver,
+        &reached,
+        planned(&reached, application, ledger.clone(), plan.clone()),
+        summary,
+        say!("Restore it?"),
+    )
+    .await
 }
 
 /// `None` if the backup is on the application's backup volumes.

@@ -1,27 +1,32 @@
 //! `kk app rollback`: undoes the unfinished change of an application, or else its last deployment. Needs no bundle.
 
-use super::change::{carry_out, refused, stages};
+use super::change::{planned, propose_and_run, refused};
 use super::reached::{Opened, ReachedCluster};
-use super::{AppChangeOptions, AppOutcome, refuse_name};
-use crate::error::JobError;
-use crate::event::Events;
-use crate::ledger::{Run, plan};
+use super::refuse_name;
+use crate::change::{Driver, Halt};
+use crate::jobs::other_cluster::WhichCluster;
+use crate::ledger::plan;
 use crate::plan::summary;
 use crate::run::Command;
 use crate::say;
 
 /// Plans, says what happens to the data, asks, and rolls back.
-pub async fn run(options: AppChangeOptions, events: Events) -> Result<AppOutcome, JobError> {
-    let AppChangeOptions { cluster: which, name, change } = options;
-    refuse_name(&name)?;
-    let reached = ReachedCluster::to_change(&which, which.read()?, Command::AppRollback, &change, &events).await?;
-    let Opened { application, mut ledger, observed, .. } = reached.open(&name).await?;
-    reached.connected.site.add_bundles(&name, &mut ledger)?;
+pub async fn run(driver: &Driver, which: &WhichCluster, name: &str) -> Result<(), Halt> {
+    refuse_name(name)?;
+    let reached = ReachedCluster::to_change(driver, which, Command::AppRollback).await?;
+    let Opened { application, ledger, observed, .. } = reached.open(name).await?;
     if ledger.removed && ledger.candidate.is_none() {
-        return Err(super::not_there(&name));
+        return Err(super::not_there(name).into());
     }
-    let refusal = |refusal| refused(format!("{name} cannot be rolled back"), &name, &ledger, &refusal);
+    let refusal = |refusal| refused(format!("{name} cannot be rolled back"), name, &ledger, &refusal);
     let plan = plan::rollback(&ledger, &observed).map_err(refusal)?;
-    let shown = (stages(&reached, &name, &plan), summary::return_to(&name, &ledger, &plan), say!("Roll back?"));
-    carry_out(&reached, Command::AppRollback, &change, shown, Run::new(application, ledger, plan)).await
+    let summary = |language| summary::return_to(language, name, &ledger, &plan);
+    propose_and_run(
+        driver,
+        &reached,
+        planned(&reached, application, ledger.clone(), plan.clone()),
+        summary,
+        say!("Roll back?"),
+    )
+    .await
 }

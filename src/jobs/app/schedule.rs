@@ -12,6 +12,7 @@ use time::OffsetDateTime;
 use super::destination::{Settings, read_from_host};
 use super::reached::ReachedCluster;
 use crate::apiserver::ApiAccess;
+use crate::change::{Driver, Halt, Later, Proposal, Question, Supplies};
 use crate::cluster::{Backups, Cluster, Host};
 use crate::digest::Measured;
 use crate::error::{JobError, Kind};
@@ -23,9 +24,7 @@ use crate::install::application::schedule::{self, BINARIES, Schedule};
 use crate::kube::{Application, ArchiveEntry};
 use crate::plan::Plan;
 use crate::plan::application::with_step;
-use crate::run::Command;
-use crate::site::{OWN_PROGRAM, Supplies};
-use crate::{disk, printable};
+use crate::{disk, printable, say};
 
 fn backup_host(cluster: &Cluster) -> Option<&Host> {
     cluster
@@ -47,10 +46,11 @@ pub fn removed_first(reached: &ReachedCluster, application: &Application, plan: 
 
 /// Installs or updates the schedule, and takes a backup on the backup host.
 pub async fn install_and_run(
+    driver: &Driver,
     reached: &ReachedCluster,
     application: &mut Application,
     settings: &Settings,
-) -> Result<ArchiveEntry, JobError> {
+) -> Result<ArchiveEntry, Halt> {
     let (ReachedCluster { cluster, connected, .. }, name) = (reached, application.name().to_owned());
     let unreachable = || JobError::new(Kind::Host, "the backup host cannot be reached");
     let host = backup_host(cluster).ok_or_else(unreachable)?;
@@ -59,10 +59,16 @@ pub async fn install_and_run(
         let message =
             format!("the backup host {} runs a copy of this kk, which is built for {}", host.name, own_arch());
         return Err(JobError::new(Kind::Preflight, message)
-            .hint("run this command with a kk for the architecture of that host"));
+            .hint("run this command with a kk for the architecture of that host")
+            .into());
     }
+    let summary = |language| say!(in language, "This installs the backup schedule of {name} on {host}, and takes a backup there.\n", name, host = host.name);
+    // The plan contains a token, which the cluster has yet to issue.
+    let approval = driver
+        .approve(connected, Proposal::new([], Question::None).about(&name).summary(summary).later(Later::Previewed))
+        .await?;
     let recipient = super::backup::recipient(connected, Some(settings))?;
-    let measured = disk::open(Path::new(OWN_PROGRAM)).and_then(Measured::of_reader);
+    let measured = disk::open(Path::new(disk::OWN_BINARY)).and_then(Measured::of_reader);
     let Measured { sha256, size, .. } =
         measured.map_err(|source| JobError::internal("kk cannot read its own binary", source))?;
     let step = schedule::install(Schedule {
@@ -79,11 +85,7 @@ pub async fn install_and_run(
         let step = Step::new("application/schedule", "Remove the backup schedule", schedule::remove(Some(&name)));
         plan.stages[0].tasks.push(crate::plan::Task::Host { host: other.clone(), steps: vec![step] });
     }
-    connected
-        .run(Command::AppBackup.about(&name))
-        .with(Supplies::file(PathBuf::from(OWN_PROGRAM)))
-        .execute(&plan)
-        .await?;
+    approval.later(&plan)?.with(Supplies::file(PathBuf::from(disk::OWN_BINARY))).execute(connected).await?;
     if !cluster.has_node(&host.name) {
         copy_kubectl(application, machine.as_ref()).await?;
     }
@@ -104,14 +106,14 @@ pub async fn install_and_run(
     let ended = ended.map_err(|source| unreachable().because(source))?;
     stored.reload_archives(&kubectl).await?;
     let failed = JobError::new(Kind::Host, format!("the backup of {name} failed on {}", host.name));
-    match (stored.archives.entries.last(), &stored.archives.failure) {
-        (Some(entry), None) if ended.status == 0 && Some(&entry.id) != before.as_ref() => Ok(entry.clone()),
-        (_, Some(failure)) => {
-            Err(failed
-                .details([&failure.reason].into_iter().chain(&failure.details).map(|line| printable::message(line))))
-        }
-        _ => Err(failed.details([printable::message(&ended.complaint())])),
-    }
+    let entry =
+        match (stored.archives.entries.last(), &stored.archives.failure) {
+            (Some(entry), None) if ended.status == 0 && Some(&entry.id) != before.as_ref() => Ok(entry.clone()),
+            (_, Some(failure)) => Err(failed
+                .details([&failure.reason].into_iter().chain(&failure.details).map(|line| printable::message(line)))),
+            _ => Err(failed.details([printable::message(&ended.complaint())])),
+        };
+    Ok(entry?)
 }
 
 fn kubeconfig(

@@ -4,9 +4,10 @@ use std::io::{self, Read};
 use std::sync::Arc;
 
 use crate::bundle::{Bundle, Verified};
+use crate::change::Supplies;
 use crate::jobs::registry::{push, tasks};
 use crate::run::ContentSource;
-use crate::site::{Connected, Supplies};
+use crate::site::Connected;
 
 /// For a run on a site that one is connected to.
 pub fn supplies(bundle: &Arc<Bundle<Verified>>, connected: &Connected) -> Supplies {

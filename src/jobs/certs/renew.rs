@@ -8,20 +8,18 @@ use time::OffsetDateTime;
 use time::macros::format_description;
 
 use super::site_certificates;
+use crate::change::{Driver, Halt, Later, Proposal, Question, Reach};
 use crate::cluster::Cluster;
 use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
-use crate::files;
 use crate::install::certs::{Certificate, CertificateName, Keys, Pair, Renew};
 use crate::install::renew::{DueCertificate, Renewal};
 use crate::install::{concerns, kubernetes};
-use crate::language::Language;
 use crate::plan::expiry::{self, CertificateUse, CertificateValidity, Expiry};
 use crate::plan::{self, Plan};
-use crate::run::{Command, RunSummary};
-use crate::site::{ChangeOptions, Claim, Connected, NewKeys, Site, supplied_certificates};
-
-const COMMAND: Command = Command::CertsRenew;
+use crate::run::Command;
+use crate::site::{Connected, NewKeys, Site, supplied_certificates};
+use crate::{files, say};
 
 /// What the command was asked to do.
 pub struct RenewCertsOptions {
@@ -32,29 +30,15 @@ pub struct RenewCertsOptions {
     pub all: bool,
     /// Only these; all where it is empty.
     pub only: BTreeSet<CertificateName>,
-    pub change: ChangeOptions,
 }
 
-/// What came of it.
-pub struct RenewCertsOutcome {
-    /// `None` after a dry run.
-    pub run: Option<RunSummary>,
-    /// What a dry run would change.
-    pub text: String,
-    /// The certificates as they are now.
-    pub after: Option<Expiry>,
-}
-
-/// Looks, plans, asks, runs, and looks again.
-pub async fn run(options: RenewCertsOptions, events: Events) -> Result<RenewCertsOutcome, JobError> {
+/// Renews what is due, and returns the certificates as they are afterwards.
+pub async fn run(driver: &Driver, options: &RenewCertsOptions) -> Result<Expiry, Halt> {
     let cluster = files::cluster(&options.cluster_file)?;
-    let names = wanted(&options, &cluster, &events)?;
-    let site = Site::of_cluster(&cluster)?;
-    let lock = site.lock(COMMAND)?;
-    let hosts = site.connect(&cluster, &options.change.connect, &events).await?;
-    let connected = Claim::of(&cluster, &options.change).take(site, lock, hosts, &events).await?;
+    let names = wanted(options, &cluster, &driver.events)?;
+    let connected = driver.connect(Command::CertsRenew, &cluster, Site::of_cluster(&cluster)?, Reach::All).await?;
     let site = &connected.site;
-    let found = look_at(&cluster, &connected, &options).await;
+    let found = look_at(&cluster, &connected, options).await;
     let before = if options.all { i64::MAX } else { found.moment.saturating_add(found.within) };
     let ends = |_, certificate: &Certificate| certificate.not_after < before;
     let due = due(&found.hosts, |name| names.contains(&name), ends).map_err(|unreadable| {
@@ -63,20 +47,14 @@ pub async fn run(options: RenewCertsOptions, events: Events) -> Result<RenewCert
             .hint("repair the file by hand, or name the others with --only")
     })?;
     let renew = Renew { names: names.clone(), before };
-    let changes = async {
-        let plan = make_plan(&cluster, site, &names, &due, &site.renewed_keys(&cluster, &renew, NewKeys::Forget)?)?;
-        connected.would_change(&plan).await
-    };
-    if let Some(text) = options.change.shown(COMMAND, &cluster, &[], None, changes).await? {
-        return Ok(RenewCertsOutcome { run: None, text, after: None });
-    }
-    options.change.agree(&question(&cluster, &found.expiry, &due, &names, before))?;
-    // Kept before any host gets them.
-    let plan = make_plan(&cluster, site, &names, &due, &site.renewed_keys(&cluster, &renew, NewKeys::Keep)?)?;
-    let run = connected.run(COMMAND).execute(&plan).await?;
-    let after = look_at(&cluster, &connected, &options).await.expiry;
+    let plan = |keys| make_plan(&cluster, site, &names, &due, &site.renewed_keys(&cluster, &renew, keys)?);
+    let proposal = Proposal::new([], Question::Required(question(&cluster, &found.expiry, &due, &names, before)))
+        .later(Later::Previewed)
+        .preview(async { connected.would_change(&plan(NewKeys::Forget)?).await });
+    driver.approve(&connected, proposal).await?.later(&plan(NewKeys::Keep)?)?.execute(&connected).await?;
+    let after = look_at(&cluster, &connected, options).await.expiry;
     refuse_leftovers(&after, &names)?;
-    Ok(RenewCertsOutcome { run: Some(run), text: String::new(), after: Some(after) })
+    Ok(after)
 }
 
 /// The certificates that are looked after. That of the registry is left alone where the cluster file brings it.
@@ -158,29 +136,20 @@ fn question(
             lines.push(format!("  {}: {}", row.place(), row.name));
         }
     }
-    if Language::spoken() == Language::Chinese {
-        let name = &cluster.name;
-        return match lines.is_empty() {
-            true => format!("集群 {name} 没有需要续期的证书。仍在使用旧证书的服务会逐台重启。继续吗？"),
-            false => format!(
-                "将续期集群 {name} 的这些证书：\n{}\n使用它们的服务会重启：etcd 成员和控制平面逐台重启，kubelet 和镜像仓库也会重启。Pod 继续运行。\n确定续期吗？",
-                lines.join("\n")
-            ),
-        };
+    let name = &cluster.name;
+    match lines.join("\n") {
+        list if list.is_empty() => say!(
+            "No certificate of cluster {name} needs renewal. Services that still use an older certificate are restarted, one host at \
+             a time. Continue?",
+            name
+        ),
+        list => say!(
+            "These certificates of cluster {name} are renewed:\n{list}\nThe services that use them are restarted: etcd members and \
+             control planes one by one, kubelets and the registry too. Pods keep running.\nRenew them?",
+            name,
+            list
+        ),
     }
-    if lines.is_empty() {
-        return format!(
-            "No certificate of cluster {} needs renewal. Services that still use an older certificate are restarted, \
-             one host at a time. Continue?",
-            cluster.name
-        );
-    }
-    format!(
-        "These certificates of cluster {} are renewed:\n{}\nThe services that use them are restarted: etcd members and \
-         control planes one by one, kubelets and the registry too. Pods keep running.\nRenew them?",
-        cluster.name,
-        lines.join("\n")
-    )
 }
 
 /// What was renewed must be valid, and used. What cannot be told from here was seen to on the hosts.

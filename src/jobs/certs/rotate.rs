@@ -6,22 +6,22 @@ use std::path::PathBuf;
 use time::OffsetDateTime;
 
 use super::{renew, site_certificates};
+use crate::change::{AllowedHosts, Driver, Halt, Later, Proposal, Question, Reach};
 use crate::cluster::Cluster;
 use crate::error::{JobError, Kind};
-use crate::event::{Event, Events};
-use crate::files;
+use crate::event::Event;
 use crate::install::certs::on_hosts::KUBELET;
 use crate::install::certs::{Authority, Certificate, Keys, Pass, Rotation, read_pem};
 use crate::install::kubernetes;
 use crate::install::renew::{DueCertificate, Renewal};
 use crate::install::rotate::RotationPass;
-use crate::language::Language;
+use crate::language::message;
 use crate::plan::expiry::{self, Expiry};
 use crate::plan::{self, Plan};
-use crate::run::{Command, RunSummary};
-use crate::site::{ChangeOptions, Claim, Connected, NewKeys, Site, supplied_certificates};
+use crate::run::Command;
+use crate::site::{Connected, NewKeys, Site, supplied_certificates};
+use crate::{files, say};
 
-const COMMAND: Command = Command::CertsRotateCa;
 const PAUSED: &str = "all hosts trust the new CA; restart everything that talks to the API server, then run the same \
                       command again";
 
@@ -32,35 +32,22 @@ pub struct RotateCaOptions {
     pub only: BTreeSet<Authority>,
     /// Pods that are not the cluster's own are left alone, and the command ends when all hosts trust the new authority.
     pub leave_workloads: bool,
-    pub change: ChangeOptions,
 }
 
-/// What came of it.
-pub struct RotateCaOutcome {
-    /// One for each pass that was gone through; none after a dry run.
-    pub runs: Vec<RunSummary>,
-    /// What a dry run would change.
-    pub text: String,
-    /// The certificates as they are now; `None` where passes are left.
-    pub after: Option<Expiry>,
-}
-
-/// Goes through the passes that are left, each to its end on all hosts.
-pub async fn run(options: RotateCaOptions, events: Events) -> Result<RotateCaOutcome, JobError> {
-    let cluster = files::cluster(&options.cluster_file)?;
-    let site = Site::of_cluster(&cluster)?;
-    let lock = site.lock(COMMAND)?;
-    let under_way = site.rotation()?;
-    let mut rotation = wanted(&options, &cluster, under_way.as_ref())?;
+/// Runs the remaining passes. Returns the certificates afterwards, or `None` if it pauses for `--leave-workloads`.
+pub async fn run(driver: &Driver, options: &RotateCaOptions) -> Result<Option<Expiry>, Halt> {
+    let (cluster, events) = (files::cluster(&options.cluster_file)?, &driver.events);
+    let locked = driver.lock(Command::CertsRotateCa, &cluster, Site::of_cluster(&cluster)?)?;
+    let under_way = locked.site.rotation()?;
+    let mut rotation = wanted(options, &cluster, under_way.as_ref())?;
     if options.only.is_empty()
         && let Some(message) = supplied_certificates::left_alone(&cluster)
     {
         events.emit(Event::Note { message });
     }
-    let hosts = site.connect(&cluster, &options.change.connect, &events).await?;
-    let connected = Claim::of(&cluster, &options.change).take(site, lock, hosts, &events).await?;
+    let connected = locked.connect(&cluster, Reach::All, AllowedHosts::Own).await?;
     let site = &connected.site;
-    let work = RotationWork { options: &options, cluster: &cluster, connected: &connected };
+    let work = RotationWork { options, cluster: &cluster, connected: &connected };
     let mut seen = work.look().await;
     if under_way.is_none() {
         refuse_half_made(&cluster, &seen)?;
@@ -69,20 +56,18 @@ pub async fn run(options: RotateCaOptions, events: Events) -> Result<RotateCaOut
         let keys = site.rotated_keys(&cluster, &rotation, NewKeys::Forget)?;
         connected.would_change(&work.plan(&rotation, &keys, &seen)?).await
     };
-    if let Some(text) = options.change.shown(COMMAND, &cluster, &[], None, changes).await? {
-        return Ok(RotateCaOutcome { runs: Vec::new(), text, after: None });
-    }
-    options.change.agree(&question(&cluster, &rotation, under_way.is_some(), options.leave_workloads))?;
+    let question = Question::Required(question(&cluster, &rotation, under_way.is_some(), options.leave_workloads));
+    let approval =
+        driver.approve(&connected, Proposal::new([], question).later(Later::Previewed).preview(changes)).await?;
     if under_way.is_none() {
         site.clear_rotation(&rotation)?;
     }
-    let mut runs = Vec::new();
     loop {
         // Kept before any host gets it.
         let keys = site.rotated_keys(&cluster, &rotation, NewKeys::Keep)?;
         events.emit(Event::Note { message: title(rotation.pass).into() });
         let plan = work.plan(&rotation, &keys, &seen)?;
-        runs.push(connected.run(COMMAND).execute(&plan).await?);
+        approval.later(&plan)?.execute(&connected).await?;
         seen = work.look().await;
         refuse_leftovers(&rotation, &keys, &seen)?;
         let passed = rotation.pass;
@@ -94,14 +79,14 @@ pub async fn run(options: RotateCaOptions, events: Events) -> Result<RotateCaOut
             // Said before the next pass can begin.
             events.emit(Event::Note { message: PAUSED.into() });
             site.rotated_keys(&cluster, &rotation, NewKeys::Keep)?;
-            return Ok(RotateCaOutcome { runs, text: String::new(), after: None });
+            return Ok(None);
         }
     }
     site.end_rotation(&rotation)?;
     let now = OffsetDateTime::now_utc().unix_timestamp();
     let after =
         expiry::expiry(&cluster.name, site_certificates::own(&cluster, site), &seen, now, renew::DEFAULT_WITHIN);
-    Ok(RotateCaOutcome { runs, text: String::new(), after: Some(after) })
+    Ok(Some(after))
 }
 
 /// The rotation that is under way, or the one that is asked for.
@@ -229,46 +214,25 @@ fn title(pass: Pass) -> &'static str {
 /// What will happen.
 fn question(cluster: &Cluster, rotation: &Rotation, goes_on: bool, leave_workloads: bool) -> String {
     let names: Vec<&str> = rotation.authorities.iter().map(|authority| authority.as_str()).collect();
-    if Language::spoken() == Language::Chinese {
-        let pass = match rotation.pass {
-            Pass::Trust => 1,
-            Pass::Sign => 2,
-            Pass::Forget => 3,
-        };
-        let begin = match goes_on {
-            true => format!("继续更换 {}，从第 {pass} 轮开始（共 3 轮）。", names.join(", ")),
-            false => format!("将更换集群 {} 的这些 CA：{}。", cluster.name, names.join(", ")),
-        };
-        let pods = match (rotation.authorities.contains(&Authority::KubernetesCa), leave_workloads) {
-            (false, _) => "Pod 继续运行。",
-            (true, false) => {
-                "所有 Deployment、DaemonSet 和 StatefulSet 会滚动重启 Pod，并等待完成。以下 Pod 需要你自行重启：Job 的、已暂停的 Deployment 的、更新策略为 OnDelete 的，以及没有控制器管理的。"
-            }
-            (true, true) => "只重启集群自身的 Pod；第一轮之后命令结束，由你重启业务 Pod。",
-        };
-        return format!(
-            "{begin}\n由它们签发的证书会全部重新签发。每一轮都会逐台重启 etcd 成员和控制平面，并重启 kubelet。{pods}\n完成后，其他人手中的 kubeconfig 会失效。\n确定更换吗？"
-        );
-    }
-    let begin = match goes_on {
-        true => format!("The rotation of {} continues with {}.", names.join(", "), title(rotation.pass)),
-        false => format!("These CAs of cluster {} are replaced: {}.", cluster.name, names.join(", ")),
+    let (name, list) = (&cluster.name, names.join(", "));
+    let first = match goes_on {
+        true => say!("The rotation of {list} continues with {pass}.", list, pass = message(title(rotation.pass))),
+        false => say!("These CAs of cluster {name} are replaced: {list}.", name, list),
     };
     let pods = match (rotation.authorities.contains(&Authority::KubernetesCa), leave_workloads) {
-        (false, _) => "Pods keep running.",
-        (true, false) => {
-            "All Deployments, DaemonSets and StatefulSets restart their pods in a rolling update, and kk waits for \
-             them. You must restart pods of Jobs, of paused Deployments and of workloads that update OnDelete, and \
-             pods without a controller."
-        }
-        (true, true) => {
-            "The cluster's own pods are restarted. The command ends after the first pass, so that you can restart \
-             yours."
-        }
+        (false, _) => say!("Pods keep running."),
+        (true, false) => say!(
+            "All Deployments, DaemonSets and StatefulSets restart their pods in a rolling update, and kk waits for them. You must \
+             restart pods of Jobs, of paused Deployments and of workloads that update OnDelete, and pods without a controller."
+        ),
+        (true, true) => say!(
+            "The cluster's own pods are restarted. The command ends after the first pass, so that you can restart yours."
+        ),
     };
-    format!(
-        "{begin}\nAll certificates that they signed are replaced. Each of three passes restarts etcd members and \
-         control planes one by one, and kubelets. {pods}\nOther kubeconfigs of this cluster stop working at the \
-         end.\nReplace them?"
+    say!(
+        "{first}\nAll certificates that they signed are replaced. Each of three passes restarts etcd members and control planes one \
+         by one, and kubelets. {pods}\nOther kubeconfigs of this cluster stop working at the end.\nReplace them?",
+        first,
+        pods
     )
 }

@@ -3,50 +3,46 @@
 use std::collections::BTreeMap;
 
 use super::newcomers;
-pub use super::newcomers::InstallVerb;
+use crate::change::{Driver, Halt};
 use crate::cluster::Cluster;
 use crate::error::{JobError, Kind};
-use crate::event::Events;
 use crate::host::facts::Facts;
 use crate::install::etcd::path::is_other_minor;
 use crate::install::kubernetes;
 use crate::install::release::Release;
-use crate::jobs::installation::Installation;
-pub use crate::jobs::installation::{InstallationOptions, InstallationOutcome};
-use crate::language::Language;
+use crate::jobs::installation::{Installation, InstallationOptions};
 use crate::plan::{self, InstallExtent, OperatorWork, Order, Plan, Stage, Task};
-use crate::site::summary;
+use crate::site::summary::ClusterSummary;
+
+pub use super::newcomers::InstallVerb;
 
 /// Installs a cluster, or brings one that runs to what its file says; hosts that are new there join it. Verifies, checks, plans,
 /// asks, runs.
 pub async fn install(
+    driver: &Driver,
     verb: InstallVerb,
-    options: InstallationOptions,
-    events: Events,
-) -> Result<InstallationOutcome, JobError> {
-    let mut installation = Installation::begin(verb.command(), InstallExtent::Cluster, &options, &events).await?;
+    options: &InstallationOptions,
+) -> Result<ClusterSummary, Halt> {
+    let mut installation = Installation::begin(driver, verb.command(), InstallExtent::Cluster, options).await?;
     refuse_other_release(&installation.cluster, &installation.connected.facts)?;
     refuse_other_etcd(installation.etcd_version(), &installation.connected.facts)?;
     installation.ask_for_settings().await;
     installation.refuse_fixed(&[])?;
     installation.preflight()?;
     installation.refuse_replaced_members().await?;
-    let question = newcomers::question(verb, &installation.cluster, &installation.found(), &events)?;
+    let question = newcomers::question(verb, &installation.cluster, &installation.found(), &driver.events)?;
     let releases = installation.releases().await?;
-    let plan = make_plan(&installation, options.push_images, &releases)?;
+    let mut plan = make_plan(&installation, options.push_images, &releases)?;
     let silent = installation.is_silent();
-    let mut outcome = installation.carry_out(plan, &question, &options.change).await?;
-    if let (Some(run), true) = (&mut outcome.run, silent) {
+    let approval = installation.install(driver, &mut plan, question).await?;
+    if silent {
         let plan = |installation: &Installation| {
             installation.refuse_fixed(&[])?;
             make_plan(installation, options.push_images, &releases)
         };
-        run.add(installation.go_on(plan, &options.change).await?);
+        installation.install_rest(plan, &approval).await?;
     }
-    if outcome.run.is_some() {
-        outcome.text = describe(&installation, &options).await;
-    }
-    Ok(outcome)
+    Ok(ClusterSummary::of(&installation.cluster, &installation.connected).await)
 }
 
 /// Nodes that run another release than the cluster file names are not changed in passing: that is an upgrade, with all that
@@ -107,27 +103,4 @@ fn make_plan(installation: &Installation, push_images: bool, releases: &[Release
         });
         Ok(plan)
     })
-}
-
-/// The cluster as it is now, where things are, and the next commands.
-async fn describe(installation: &Installation, options: &InstallationOptions) -> String {
-    let (file, kubeconfig) = (options.cluster_file.display(), installation.connected.site.kubeconfig());
-    let mut text = summary::of(&installation.cluster, &installation.connected.hosts).await;
-    if Language::spoken() == Language::Chinese {
-        return text + &next_commands_in_chinese(installation, options);
-    }
-    text.push_str(&format!("\nkubeconfig   {}\n", kubeconfig.display()));
-    text.push_str(&format!("show nodes   kubectl --kubeconfig {} get nodes\n", kubeconfig.display()));
-    text.push_str(&summary::pages(&installation.cluster, &installation.connected.site));
-    text.push_str(&format!("show state   kk status -f {file}\n"));
-    text
-}
-
-fn next_commands_in_chinese(installation: &Installation, options: &InstallationOptions) -> String {
-    let (cluster, site) = (&installation.cluster, &installation.connected.site);
-    let kubeconfig = site.kubeconfig();
-    let kubeconfig = kubeconfig.display();
-    let mut text = format!("\nkubeconfig  {kubeconfig}\n查看节点    kubectl --kubeconfig {kubeconfig} get nodes\n");
-    text.push_str(&summary::pages(cluster, site));
-    text + &format!("查看状态    kk status -f {}\n", options.cluster_file.display())
 }

@@ -6,7 +6,6 @@ use crate::cluster::{Cluster, Host};
 use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
 use crate::install::{EtcdState, HostFindings, NodeState};
-use crate::language::Language;
 use crate::run::Command;
 use crate::say;
 
@@ -42,17 +41,15 @@ pub fn question(
     let state = |host: &Host| found.get(&host.name);
     let joined = |host: &Host| state(host).is_some_and(|found| found.node == NodeState::Joined);
     let stands = cluster.control_planes().into_iter().any(joined);
-    let chinese = Language::spoken() == Language::Chinese;
     let alone = hosts == 1 && cluster.spec.hosts.iter().all(Host::is_local);
     if !stands && alone && verb != InstallVerb::AddNodes {
         return Ok(say!("Install cluster {name} on this machine?", name));
     }
     if !stands {
-        if chinese && verb != InstallVerb::AddNodes {
-            return Ok(format!("在 {hosts} 台主机上安装集群 {name} 吗？"));
-        }
         return match verb {
-            InstallVerb::CreateCluster | InstallVerb::Apply => Ok(format!("Install cluster {name} on {hosts} hosts?")),
+            InstallVerb::CreateCluster | InstallVerb::Apply => {
+                Ok(say!("Install cluster {name} on {hosts} hosts?", name, hosts))
+            }
             InstallVerb::AddNodes => {
                 let message =
                     format!("cluster {name} does not exist yet, so no nodes can be added; no host was changed");
@@ -75,20 +72,14 @@ pub fn question(
         (node && !joined(host)) || (member && state(host).is_none_or(|found| found.etcd == EtcdState::Absent))
     };
     let new: Vec<String> = cluster.spec.hosts.iter().filter(is_new).map(|host| describe(cluster, host)).collect();
-    if chinese {
-        return Ok(match new.is_empty() {
-            true => format!("所有主机都已在集群 {name} 中。按集群配置文件更新全部 {hosts} 台主机吗？"),
-            false => format!("把 {} 加入集群 {name} 吗？", new.join("、")),
-        });
-    }
     if new.is_empty() {
-        return Ok(format!("Every host is already in cluster {name}. Update all {hosts} hosts?"));
+        return Ok(say!("Every host is already in cluster {name}. Update all {hosts} hosts?", name, hosts));
     }
     let new = new.join(", ");
     if verb != InstallVerb::AddNodes {
         events.emit(Event::Note { message: format!("Not in the cluster yet: {new}") });
     }
-    Ok(format!("Add {new} to cluster {name}?"))
+    Ok(say!("Add {new} to cluster {name}?", new, name))
 }
 
 fn describe(cluster: &Cluster, host: &Host) -> String {

@@ -288,19 +288,19 @@ fn describe(machine: &OneMachine, written: bool) -> String {
     let (name, address, version) = (&machine.name, machine.address, &machine.version);
     match written {
         true => say!(
-            "Wrote {FILE}: Kubernetes {version} on this machine, {name} at {address}. To install with other settings, edit \
+            "Wrote {file}: Kubernetes {version} on this machine, {name} at {address}. To install with other settings, edit \
              it and run the command again.",
-            FILE,
+            file = FILE,
             version,
             name,
             address
         ),
         false => say!(
-            "Kubernetes {version} on this machine, {name} at {address}. Without --dry-run, kk writes {FILE} for it.",
+            "Kubernetes {version} on this machine, {name} at {address}. Without --dry-run, kk writes {file} for it.",
             version,
             name,
             address,
-            FILE
+            file = FILE
         ),
     }
 }

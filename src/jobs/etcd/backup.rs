@@ -1,10 +1,8 @@
 //! `kk etcd backup`: a snapshot from one member, verified there, fetched here.
 
-use std::collections::BTreeMap;
-use std::fs;
-use std::io;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
+use std::{fs, io};
 
 use secrecy::SecretString;
 use serde::Serialize;
@@ -13,26 +11,19 @@ use time::OffsetDateTime;
 use super::cluster_with_etcd;
 use super::snapshot::{SnapshotNote, beside};
 use super::status::look;
+use crate::change::{AllowedHosts, Approval, Driver, Halt, Later, Proposal, Question, Reach};
 use crate::cluster::{Cluster, Role};
 use crate::disk::{self, FileAccess};
 use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
-use crate::host::{Machine, MachineError, Script};
+use crate::host::{Machine, Script};
 use crate::install::etcd::{self, EtcdStatus, MemberStatus, SnapshotName, Taken};
 use crate::plan;
 use crate::run::Command;
-use crate::site::{ConnectOptions, Connected, Site, hosts_claim, store};
+use crate::site::{Connected, Site, store};
 
 /// How long a host may take to read its snapshot twice.
 const SLOWEST: Duration = Duration::from_secs(1800);
-
-/// What the command was asked to do.
-pub struct EtcdBackupOptions {
-    pub cluster_file: PathBuf,
-    /// Directory for the snapshot instead of the site's own.
-    pub to: Option<PathBuf>,
-    pub connect: ConnectOptions,
-}
 
 /// What came of it.
 #[derive(Clone, Debug, Serialize)]
@@ -46,27 +37,30 @@ pub struct EtcdBackupOutcome {
     pub beside: SnapshotNote,
 }
 
-/// Looks, takes, verifies, fetches, compares.
-pub async fn run(options: EtcdBackupOptions, events: Events) -> Result<EtcdBackupOutcome, JobError> {
-    let cluster = cluster_with_etcd(&options.cluster_file)?;
-    let site = Site::open(&cluster)?;
-    let lock = site.lock(Command::EtcdBackup)?;
-    // A directory that cannot be written is told before any host is asked.
-    folder(&cluster, &site, options.to.as_deref())?;
-    let (hosts, unreached) = site.reach(&cluster, &cluster.hosts_of(Role::Etcd), &options.connect).await?;
-    // A snapshot is kept beside those that are there, and disturbs nobody who is at work on the hosts.
-    let connected = hosts_claim::beside_others(&cluster, site, lock, hosts, options.connect, events).await?;
-    take(&cluster, &connected, &unreached, options.to.as_deref()).await
+/// Takes a snapshot, and fetches it to `to` or to the site's directory.
+pub async fn run(driver: &Driver, cluster_file: &Path, to: Option<&Path>) -> Result<EtcdBackupOutcome, Halt> {
+    let cluster = cluster_with_etcd(cluster_file)?;
+    let locked = driver.lock(Command::EtcdBackup, &cluster, Site::open(&cluster)?)?;
+    if driver.may_change() {
+        // Fails before any host is asked.
+        folder(&cluster, &locked.site, to)?;
+    }
+    let connected = locked.connect(&cluster, Reach::Shared(cluster.hosts_of(Role::Etcd)), AllowedHosts::Own).await?;
+    // The member is chosen when the plan runs. The first that answers stands for it.
+    let host = connected.hosts.keys().next().map(String::as_str);
+    let draft = host.map(|host| plan::snapshot_etcd(&cluster, host, &SnapshotName::draft(&cluster)));
+    let approval = driver.approve(&connected, Proposal::new(&draft, Question::None).later(Later::Previewed)).await?;
+    Ok(take(&cluster, &connected, &approval, to).await?)
 }
 
-/// A snapshot from the member that has seen most, verified, and fetched to `to` or the site's own directory.
+/// Takes a snapshot on the member with the newest revision, verifies it, and fetches it.
 pub(in crate::jobs) async fn take(
     cluster: &Cluster,
     connected: &Connected,
-    unreached: &BTreeMap<String, MachineError>,
+    approval: &Approval<'_>,
     to: Option<&Path>,
 ) -> Result<EtcdBackupOutcome, JobError> {
-    let Connected { site, hosts, events, .. } = connected;
+    let Connected { site, hosts, unreached, events, .. } = connected;
     let folder = folder(cluster, site, to)?;
     let report = look(cluster, hosts, unreached).await;
     let member = choose(&report)?;
@@ -81,7 +75,7 @@ pub(in crate::jobs) async fn take(
     let now = OffsetDateTime::now_utc();
     let name = SnapshotName::new(cluster, now);
     let plan = plan::snapshot_etcd(cluster, &member.host, &name);
-    connected.run(Command::EtcdBackup).execute(&plan).await?;
+    approval.later(&plan)?.named(Command::EtcdBackup).execute(connected).await?;
     let taken = read(cluster, &name, machine.as_ref()).await?;
     let beside = SnapshotNote::new(cluster, member, now, taken);
     let file = folder.join(name.as_str());

@@ -1,13 +1,13 @@
 //! The settings of a cluster that runs already: what it says of them before a plan is made, and what it keeps of them.
 
 use super::Installation;
+use crate::change::Approval;
 use crate::cluster::{Cluster, Host};
 use crate::error::{JobError, Kind};
 use crate::install::kubernetes::running_settings::LiveCluster;
 use crate::install::refused::refused;
 use crate::plan::Plan;
-use crate::run::RunSummary;
-use crate::site::{ChangeOptions, live};
+use crate::site::live;
 
 impl Installation {
     /// Asks the cluster for its settings, where it runs already.
@@ -40,13 +40,13 @@ impl Installation {
         self.live.is_none() && self.cluster.control_planes().iter().any(joined)
     }
 
-    /// Goes on with a cluster that was silent and answers by now: what depends on its settings was left for this.
-    pub async fn go_on(
+    /// Installs what depends on the settings of a cluster whose API did not answer before the first plan.
+    pub async fn install_rest(
         &mut self,
         plan: impl FnOnce(&Self) -> Result<Plan, JobError>,
-        change: &ChangeOptions,
-    ) -> Result<RunSummary, JobError> {
-        change.refuse_unapproved()?;
+        approval: &Approval<'_>,
+    ) -> Result<(), JobError> {
+        approval.allow_later()?;
         self.ask_for_settings().await;
         if self.live.is_none() {
             let message = "the cluster's settings cannot be read from any control plane";
@@ -54,7 +54,7 @@ impl Installation {
         }
         let mut plan = plan(self)?;
         plan.without(&self.connected.left_out.names());
-        self.run(&plan).await
+        self.execute(approval.later(&plan)?).await.map(drop)
     }
 }
 

@@ -4,7 +4,7 @@ mod hosts;
 mod releases;
 
 use std::collections::BTreeMap;
-use std::path::PathBuf;
+use std::path::Path;
 use std::time::Duration;
 
 use futures::future::join_all;
@@ -13,56 +13,36 @@ use time::OffsetDateTime;
 use super::bundle::supplies::without_bundle;
 use super::installation::{no_plan, refuse_fixed};
 use crate::bundle::Inventory;
+use crate::change::{Driver, Halt, Later, Proposal, Question, Reach};
 use crate::cluster::Cluster;
 use crate::error::{JobError, Kind};
-use crate::event::Events;
-use crate::files;
 use crate::host::Script;
 use crate::install::certs::Renew;
 use crate::install::etcd::moved::{self, EtcdMove};
 use crate::install::etcd::stamp;
 use crate::install::{EtcdState, HostFindings, NodeState, kubernetes};
-use crate::language::Language;
+use crate::jobs::names;
 use crate::plan::{self, Order, Plan, Preview, Stage, Task};
-use crate::run::{Command, RunSummary};
-use crate::site::{
-    ChangeOptions, Claim, ConnectOptions, Connected, Intent, NewKeys, Site, facts, leases, live, summary,
-    supplied_certificates,
-};
+use crate::run::Command;
+use crate::site::summary::ClusterSummary;
+use crate::site::{Connected, NewKeys, Site, facts, leases, live, supplied_certificates};
+use crate::{files, say};
 
-const COMMAND: Command = Command::Move;
 /// How long a host may take to read the data of its etcd.
 const LOOK: Duration = Duration::from_secs(300);
 /// For so long control planes are asked after they have started.
 const SETTLING: Duration = Duration::from_secs(300);
 
-/// What the command was asked to do.
-pub struct MoveClusterOptions {
-    pub cluster_file: PathBuf,
-    pub change: ChangeOptions,
-}
-
-/// What came of it.
-pub struct MoveClusterOutcome {
-    /// `None` after a dry run.
-    pub run: Option<RunSummary>,
-    /// The plan of a dry run, or what stands now.
-    pub text: String,
-}
-
 /// Finds the hosts by their keys, makes the API answer at their new addresses, then brings all else to the cluster file, with what
-/// the site keeps of the last installation.
-pub async fn run(options: MoveClusterOptions, events: Events) -> Result<MoveClusterOutcome, JobError> {
-    let mut cluster = files::cluster(&options.cluster_file)?;
+/// the site keeps of the last installation. Also returns the addons that still have the former addresses.
+pub async fn run(driver: &Driver, cluster_file: &Path) -> Result<(ClusterSummary, Vec<&'static str>), Halt> {
+    let mut cluster = files::cluster(cluster_file)?;
     files::refuse_unsupported(&cluster)?;
     supplied_certificates::refuse_unfit(&cluster)?;
     let site = Site::of_cluster(&cluster)?;
     let inventory = installed(&site)?;
     files::settle_version(&mut cluster, &inventory)?;
-    let lock = site.lock(COMMAND)?;
-    let connect = ConnectOptions { moved: true, ..options.change.connect.clone() };
-    let hosts = site.connect(&cluster, &connect, &events).await?;
-    let mut connected = Claim::of(&cluster, &options.change).take(site, lock, hosts, &events).await?;
+    let mut connected = driver.connect(Command::Move, &cluster, site, Reach::Moved).await?;
     hosts::refuse_mistaken(&cluster, &connected).await?;
 
     let found = facts::all_found(&cluster, &inventory, &connected);
@@ -73,15 +53,17 @@ pub async fn run(options: MoveClusterOptions, events: Events) -> Result<MoveClus
             "kk etcd status shows the state of each member; if their data is lost, restore a snapshot with kk etcd restore",
         )
     })?;
-    let first = first_plan(&cluster, &inventory, &connected, found, way.as_ref(), NewKeys::of(&options.change.intent))?;
+    let first_at =
+        |time: &str| first_plan(&cluster, &inventory, &connected, found.clone(), way.as_ref(), driver.new_keys(), time);
+    let (first, draft) = (first_at(&stamp(OffsetDateTime::now_utc()))?, first_at("TIME")?);
     // The second plan needs the API, so it can be shown and approved only once the first has made that answer.
-    let answers = way.is_none()
-        && !matches!(options.change.intent, Intent::Run)
-        && live::look(&cluster, &connected, Duration::ZERO).await.is_some();
+    let answers =
+        way.is_none() && driver.is_reviewed() && live::look(&cluster, &connected, Duration::ZERO).await.is_some();
     let planned = if answers { Some(second_plan(&mut cluster.clone(), &inventory, &connected).await?) } else { None };
-    let plans: Vec<&Plan> = [&first].into_iter().chain(planned.iter().map(|(second, _)| second)).collect();
+    let plans = [&first].into_iter().chain(planned.iter().map(|(second, _)| second));
+    let shown = draft.clone();
     let changes = async {
-        let preview = connected.would_change(&first).await?;
+        let preview = connected.would_change(&shown).await?;
         Ok(match &planned {
             Some((second, _)) => {
                 preview.then("Then the rest of the cluster file is applied", connected.would_change(second).await?)
@@ -90,23 +72,25 @@ pub async fn run(options: MoveClusterOptions, events: Events) -> Result<MoveClus
                 .then("The rest of the cluster file needs a plan of its own, once the API answers", Preview::default()),
         })
     };
-    if let Some(text) = options.change.shown(COMMAND, &cluster, &plans, None, changes).await? {
-        return Ok(MoveClusterOutcome { run: None, text });
-    }
-    options.change.agree(&question(&cluster, way.as_ref()))?;
-    let mut run = connected.run(COMMAND).with(without_bundle(&connected)).execute(&first).await?;
+    let proposal = Proposal::new(plans, question(&cluster, way.as_ref()))
+        .compared_as(draft)
+        .later(Later::Unknown)
+        .preview(changes);
+    let mut approval = driver.approve(&connected, proposal).await?;
+    approval.next_plan()?.with(without_bundle(&connected)).execute(&connected).await?;
 
-    let (second, left) = match planned {
-        Some(planned) => planned,
+    let later;
+    let (second, addons) = match &planned {
+        Some((_, addons)) => (approval.next_plan()?, addons),
         None => {
-            options.change.refuse_unapproved()?;
+            approval.allow_later()?;
             look_again(&mut connected).await?;
-            second_plan(&mut cluster, &inventory, &connected).await?
+            later = second_plan(&mut cluster, &inventory, &connected).await?;
+            (approval.later(&later.0)?, &later.1)
         }
     };
-    run.add(connected.run(COMMAND).with(without_bundle(&connected)).execute(&second).await?);
-    let text = summary::of(&cluster, &connected.hosts).await;
-    Ok(MoveClusterOutcome { run: Some(run), text: text + &what_is_left(&left, &options) })
+    second.with(without_bundle(&connected)).execute(&connected).await?;
+    Ok((ClusterSummary::of(&cluster, &connected).await, addons.clone()))
 }
 
 /// What the hosts were made to hold last.
@@ -143,6 +127,7 @@ fn first_plan(
     mut found: BTreeMap<String, HostFindings>,
     way: Option<&EtcdMove>,
     new: NewKeys,
+    time: &str,
 ) -> Result<Plan, JobError> {
     for host in way.iter().flat_map(|way| &way.again) {
         if let Some(found) = found.get_mut(&host.name) {
@@ -152,12 +137,12 @@ fn first_plan(
     let site = &connected.site;
     let materials = site.materials_with(cluster, site.renewed_keys(cluster, &Renew::default(), new)?)?;
     // `kk delete cluster` knows directories of this name.
-    let aside = format!("before-restore-{}", stamp(OffsetDateTime::now_utc()));
+    let aside = format!("before-restore-{time}");
     let plan = materials.with_inputs(cluster, inventory, &found, None, |inputs| plan::moved(inputs, way, &aside))?;
     plan.map_err(no_plan)
 }
 
-/// The hosts are others now.
+/// Reads the facts of the hosts again, after the first plan.
 async fn look_again(connected: &mut Connected) -> Result<(), JobError> {
     let (facts, failures) = leases::ask(&connected.hosts, "").await;
     if !failures.is_empty() {
@@ -211,49 +196,19 @@ fn is_node(found: &HostFindings) -> bool {
     found.node == NodeState::Joined
 }
 
-/// What will happen.
-fn question(cluster: &Cluster, way: Option<&EtcdMove>) -> String {
-    let again = way.map(|way| way.again.iter().map(|host| host.name.as_str()).collect::<Vec<_>>()).unwrap_or_default();
-    let lead = way.map(|way| way.lead.name.as_str()).unwrap_or_default();
-    let count = cluster.spec.hosts.len();
-    if Language::spoken() == Language::Chinese {
-        let etcd = match again.is_empty() {
-            true => String::new(),
-            false => format!(
-                "etcd 以 {lead} 的数据为准（它的数据最新），{} 作为新成员重新加入，原有数据保留在这些主机上。\n",
-                again.join("、")
-            ),
-        };
-        return format!(
-            "将按 {} 中的新地址更新集群 {} 的 {count} 台主机。\n{etcd}控制平面、kubelet 和使用主机网络的 Pod 会重启，所有数据都会保留。\n继续吗？",
-            cluster.path.display(),
-            cluster.name
-        );
-    }
-    let etcd = match again.is_empty() {
-        true => String::new(),
-        false => format!(
-            "etcd continues with the data of {lead}, which is the newest; {} join it again, and their former data is kept.\n",
-            again.join(", ")
-        ),
-    };
-    format!(
-        "This gives cluster {} the addresses that {} has for its {count} hosts.\n{etcd}Control planes, kubelets and pods in \
+fn question(cluster: &Cluster, etcd: Option<&EtcdMove>) -> Question {
+    let etcd = etcd.filter(|etcd| !etcd.again.is_empty()).map_or_else(String::new, |etcd| {
+        say!( "etcd continues with the data of {lead}, which is the newest; {others} join it again, and their former data is kept.\n",
+            lead = etcd.lead.name, others = names(&etcd.again)
+        )
+    });
+    let (name, file, count) = (&cluster.name, cluster.path.display(), cluster.spec.hosts.len());
+    Question::Required(say!(
+        "This gives cluster {name} the addresses that {file} has for its {count} hosts.\n{etcd}Control planes, kubelets and pods in \
          the network of the hosts restart. All data is kept.\nContinue?",
-        cluster.name,
-        cluster.path.display(),
-    )
-}
-
-/// Addons that still have the former addresses.
-fn what_is_left(addons: &[&str], options: &MoveClusterOptions) -> String {
-    let file = options.cluster_file.display();
-    let commands: String = addons.iter().map(|addon| format!("kk addon apply {addon} -f {file}\n")).collect();
-    match (commands.is_empty(), Language::spoken()) {
-        (true, _) => String::new(),
-        (false, Language::Chinese) => format!("\n这些 addon 仍在使用旧地址，更新它们需要制品包：\n{commands}"),
-        (false, Language::English) => {
-            format!("\nThese addons still have the former addresses. An update needs the bundle:\n{commands}")
-        }
-    }
+        name,
+        file,
+        count,
+        etcd
+    ))
 }

@@ -1,56 +1,36 @@
-//! `kk registry gc`: the registry loses the images of older deliveries that nobody needs.
+//! `kk registry gc`: removes unused images of older deliveries.
 
-use std::path::PathBuf;
+use std::path::Path;
 
 use super::check::address;
 use super::reach::open_tunnel;
 use super::tasks::network;
 use super::unneeded::{self, Candidates};
+use crate::change::{Driver, Halt, Proposal, Question, Reach};
 use crate::cluster::Cluster;
 use crate::error::{JobError, Kind};
-use crate::event::Events;
-use crate::files;
 use crate::host::Script;
 use crate::image::RegistryClient;
 use crate::install::needed;
 use crate::install::registry::{self, Instance};
 use crate::jobs::bundle::supplies::without_bundle;
-use crate::plan;
 use crate::plan::registry::Cleaning;
-use crate::run::{Command, RunSummary};
-use crate::site::{ChangeOptions, Claim, Connected, Site};
-
-const COMMAND: Command = Command::RegistryGc;
+use crate::run::Command;
+use crate::site::{Connected, Site};
+use crate::{files, plan};
 
 /// How long the API may take to list workloads.
 const PATIENCE: std::time::Duration = std::time::Duration::from_secs(120);
 
-/// What the command was asked to do.
-pub struct RegistryGcOptions {
-    pub cluster_file: PathBuf,
-    pub change: ChangeOptions,
-}
-
-/// What came of it.
-pub struct RegistryGcOutcome {
-    /// `None` after a dry run.
-    pub run: Option<RunSummary>,
-    /// The plan of a dry run.
-    pub text: String,
-}
-
-/// Finds what nobody needs, asks, removes it, and frees its space.
-pub async fn run(options: RegistryGcOptions, events: Events) -> Result<RegistryGcOutcome, JobError> {
-    let cluster = files::cluster(&options.cluster_file)?;
+/// Removes the images that are no longer needed, and frees their space.
+pub async fn run(driver: &Driver, cluster_file: &Path) -> Result<(), Halt> {
+    let cluster = files::cluster(cluster_file)?;
     if !address(&cluster)?.is_ours() {
         return Err(JobError::new(Kind::File, "kk cleans up only registries that it installed")
-            .hint("clean up this registry with its own tools"));
+            .hint("clean up this registry with its own tools")
+            .into());
     }
-    let site = Site::of_cluster(&cluster)?;
-    let lock = site.lock(COMMAND)?;
-    let change = &options.change;
-    let hosts = site.connect(&cluster, &change.connect, &events).await?;
-    let connected = Claim::of(&cluster, change).take(site, lock, hosts, &events).await?;
+    let connected = driver.connect(Command::RegistryGc, &cluster, Site::of_cluster(&cluster)?, Reach::All).await?;
     let site = &connected.site;
     let (brought, in_use) = (site.brought()?, site.in_use()?);
     let known: Vec<_> = brought.iter().map(|(digest, inventory)| (inventory, in_use.contains(digest))).collect();
@@ -59,18 +39,11 @@ pub async fn run(options: RegistryGcOptions, events: Events) -> Result<RegistryG
     for instance in registry::administered(&cluster, &site.registry_accounts(&cluster)?, &site.keys(&cluster)?) {
         cleanings.push(look(instance, &candidates, &connected).await?);
     }
-    let question = question(&cleanings);
+    let question = question(&cleanings).map_or(Question::None, Question::Required);
     let plan = plan::registry::collect(&cluster, cleanings);
-    let changes = connected.would_change(&plan);
-    if let Some(text) = change.shown(COMMAND, &cluster, &[&plan], None, changes).await? {
-        return Ok(RegistryGcOutcome { run: None, text });
-    }
-    if let Some(question) = question {
-        change.agree(&question)?;
-    }
-    let run = connected.run(COMMAND).with(without_bundle(&connected)).execute(&plan).await?;
-    site.forget_brought(&in_use)?;
-    Ok(RegistryGcOutcome { run: Some(run), text: String::new() })
+    let mut approval = driver.approve(&connected, Proposal::new([&plan], question)).await?;
+    approval.next_plan()?.with(without_bundle(&connected)).execute(&connected).await?;
+    Ok(site.forget_brought(&in_use)?)
 }
 
 /// What one host's registry can do without.

@@ -1,17 +1,17 @@
 //! `kk registry repair`: the registry gets back what it has lost, from the bundle.
 
 use std::collections::BTreeSet;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use serde::Serialize;
 
 use super::check::{FaultyImage, FlawCheck, RegistryFlaws, address};
 use crate::bundle::inventory::Inventory;
+use crate::change::{AllowedHosts, Driver, Halt, Proposal, Question, Reach};
 use crate::cluster::Cluster;
 use crate::digest::Digest;
 use crate::error::{JobError, Kind};
-use crate::event::{Event, Events};
-use crate::files;
+use crate::event::Event;
 use crate::image::image_flaws::FlawKind;
 use crate::install::registry::{self, Instance, PlacedImage};
 use crate::jobs::bundle::acceptance::Demand;
@@ -20,17 +20,8 @@ use crate::jobs::bundle::supplies::supplies;
 use crate::plan::registry::Repair;
 use crate::plan::{self, PushImages};
 use crate::run::Command;
-use crate::site::{ChangeOptions, Claim, ConnectOptions, Intent, Site};
-
-/// What the command was asked to do.
-pub struct RegistryRepairOptions {
-    pub cluster_file: PathBuf,
-    /// The bundle, or the parts of one; see [`open_bundle::open_bundle`].
-    pub bundle: Vec<PathBuf>,
-    /// Look for damaged bytes too.
-    pub read: bool,
-    pub connect: ConnectOptions,
-}
+use crate::site::Site;
+use crate::{files, say};
 
 /// What came of it.
 #[derive(Clone, Debug, Serialize)]
@@ -43,22 +34,19 @@ pub struct RegistryRepairOutcome {
     pub repaired: Vec<String>,
 }
 
-/// Looks, sends what nodes do not get, and looks again.
-pub async fn run(options: RegistryRepairOptions, events: Events) -> Result<RegistryRepairOutcome, JobError> {
-    let cluster = files::cluster(&options.cluster_file)?;
-    let site = Site::of_cluster(&cluster)?;
-    let registry_hosts = address(&cluster)?.hosts;
-    let lock = site.lock(Command::RegistryRepair)?;
-    let demand = Demand::of_site(&cluster, false, &events)?;
-    let (bundle, _) = open_bundle::bundle_for(&cluster, &options.bundle, demand, Proof::WhileRead, &events).await?;
-    let (hosts, unreached) = site.reach(&cluster, &registry_hosts, &options.connect).await?;
-    if let Some(error) = unreached.into_values().next() {
-        return Err(JobError::new(Kind::Host, "the registry's host cannot be reached").details([error.chain()]));
-    }
-    let (read, concurrency) = (options.read, options.connect.concurrency);
-    let change =
-        ChangeOptions { intent: Intent::Run, json: false, confirm: Box::new(|_| true), connect: options.connect };
-    let connected = Claim::of(&cluster, &change).take(site, lock, hosts, &events).await?;
+/// Pushes missing and damaged images again, and checks the result. `read`: compare every byte.
+pub async fn run(
+    driver: &Driver,
+    cluster_file: &Path,
+    bundle: &[PathBuf],
+    read: bool,
+) -> Result<RegistryRepairOutcome, Halt> {
+    let (cluster, events, concurrency) = (files::cluster(cluster_file)?, &driver.events, driver.connect.concurrency);
+    let (site, hosts) = (Site::of_cluster(&cluster)?, address(&cluster)?.hosts);
+    let locked = driver.lock(Command::RegistryRepair, &cluster, site)?;
+    let demand = Demand::of_site(&cluster, false, events)?;
+    let (bundle, _) = open_bundle::bundle_for(&cluster, bundle, demand, Proof::WhileRead, events).await?;
+    let connected = locked.connect(&cluster, Reach::Only(hosts), AllowedHosts::Own).await?;
     let site = &connected.site;
     // What the hosts run counts, and not what another bundle would bring them.
     let installed = site.installed()?;
@@ -69,14 +57,22 @@ pub async fn run(options: RegistryRepairOptions, events: Events) -> Result<Regis
     repaired.sort_unstable();
     repaired.dedup();
     let outcome = RegistryRepairOutcome { registry: before.registry.clone(), images: before.images, repaired };
-    if before.faulty.is_empty() {
-        return Ok(outcome);
-    }
     refuse_absent(&before, inventory, bundle.inventory())?;
     let instances = registry::instances(&cluster, &site.registry_accounts(&cluster)?, &site.keys(&cluster)?);
     let repairs = instances.into_iter().filter_map(|instance| repair(&cluster, &before, instance)).collect();
     let plan = plan::registry::repair(&cluster, repairs);
-    connected.run(Command::RegistryRepair).with(supplies(&bundle, &connected)).execute(&plan).await?;
+    let question = match outcome.repaired.join("\n  ") {
+        images if images.is_empty() => Question::None,
+        images => Question::AtTerminal(say!(
+            "These images are incomplete in the registry:\n  {images}\nPush them again?",
+            images
+        )),
+    };
+    let mut approval = driver.approve(&connected, Proposal::new([&plan], question).bundle(bundle.digest())).await?;
+    if outcome.repaired.is_empty() {
+        return Ok(outcome);
+    }
+    approval.next_plan()?.with(supplies(&bundle, &connected)).execute(&connected).await?;
     events.emit(Event::Note { message: "Checking all images again.".into() });
     let after = looking.everywhere().await?;
     if after.faulty.is_empty() {
@@ -86,7 +82,8 @@ pub async fn run(options: RegistryRepairOptions, events: Events) -> Result<Regis
         format!("{} of {} images are still incomplete in {}", after.faulty.len(), after.images, after.registry);
     Err(JobError::new(Kind::Network, message)
         .details(after.faulty.into_iter().map(|one| one.image))
-        .hint("check the registry's disk and log; its storage may lose data again"))
+        .hint("check the registry's disk and log; its storage may lose data again")
+        .into())
 }
 
 /// What this instance gets back; `None` where it has lost nothing.

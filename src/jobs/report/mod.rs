@@ -7,6 +7,7 @@ pub(super) mod tests;
 
 use std::path::{Path, PathBuf};
 
+use minijinja::context;
 use minijinja::value::Serde;
 use time::macros::format_description;
 use time::{OffsetDateTime, UtcOffset};

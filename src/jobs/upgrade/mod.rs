@@ -5,19 +5,19 @@ mod hop;
 pub mod path;
 mod texts;
 
-use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::installation::{self, Installation, OpenedInstallation};
 use super::registry::reach;
+use crate::change::{AllowedHosts, Driver, Halt, Later, Proposal};
 use crate::cluster::Cluster;
 use crate::error::{JobError, Kind};
-use crate::event::Events;
 use crate::install::{Inputs, release as addons};
 use crate::plan::upgrade::{self, IgnorableCheck, KubernetesRelease, UpgradeHop};
-use crate::plan::{self, InstallExtent, Plan, Preview};
+use crate::plan::{self, InstallExtent, Preview};
 use crate::run::Command;
-use crate::site::{AllowedHosts, Connected, FailedHosts};
+use crate::site::FailedHosts;
+use crate::site::summary::ClusterSummary;
 use crate::trust::receipt::DeliveryState;
 use findings::UpgradeFindings;
 use hop::{HopPlans, RunningHop};
@@ -35,25 +35,10 @@ pub struct UpgradeOptions {
     pub ignore: Vec<IgnorableCheck>,
 }
 
-/// What came of it.
-#[derive(Debug, Default)]
-pub struct UpgradeOutcome {
-    /// Parts of hosts that were changed, over all hops; `None` after a dry run.
-    pub changed: Option<usize>,
-    pub hosts: usize,
-    pub seconds: f64,
-    /// The plan of a dry run, or what stands now.
-    pub text: String,
-    /// Hosts that were left out, with why; see [`super::site::skipped_hosts::verdict`].
-    pub left_out: BTreeMap<String, String>,
-}
-
-/// Begins as an installation does, refuses what must not be, asks, and goes hop by hop.
-pub async fn run(options: UpgradeOptions, events: Events) -> Result<UpgradeOutcome, JobError> {
-    let begun = std::time::Instant::now();
-    let (asked, change) = (&options.installation, &options.installation.change);
-    let opened = OpenedInstallation::of(InstallExtent::Cluster, asked, &events).await?;
-    let mut installation = opened.connect(Command::Upgrade, AllowedHosts::Own, asked, &events).await?;
+/// Checks the cluster, and upgrades it one minor release at a time.
+pub async fn run(driver: &Driver, options: &UpgradeOptions) -> Result<ClusterSummary, Halt> {
+    let opened = OpenedInstallation::of(InstallExtent::Cluster, &options.installation, &driver.events).await?;
+    let mut installation = opened.connect(driver, Command::Upgrade, AllowedHosts::Own).await?;
     let found = UpgradeFindings::gather(&installation).await;
     installation.ask_for_settings().await;
     let hops = found.hops(&installation.cluster, installation.bundle.inventory())?;
@@ -64,39 +49,28 @@ pub async fn run(options: UpgradeOptions, events: Events) -> Result<UpgradeOutco
     found.refuse(&installation, &hops, &options.ignore)?;
 
     let releases = installation.releases().await?;
-    let plans = plans(&options, &releases, &installation, &hops, found.etcd_through())?;
+    let plans = plans(options, &releases, &installation, &hops, found.etcd_through())?;
     if let Some(HopPlans { images, .. }) = plans.first() {
         reach::refuse_silent(images, false).await?;
         installation.refuse_lacking(images).await?;
     }
-    let all: Vec<&Plan> = plans.iter().flat_map(|plans| [&plans.images, &plans.upgrade]).collect();
-    let changes = would_change(&installation, &hops, &plans);
-    let digest = Some(installation.bundle.digest());
-    if let Some(text) = change.shown(Command::Upgrade, &installation.cluster, &all, digest, changes).await? {
-        return Ok(UpgradeOutcome {
-            text,
-            left_out: installation.connected.left_out.reasons(),
-            ..UpgradeOutcome::default()
-        });
-    }
-    change.agree(&texts::question(&installation.cluster, &found, &hops))?;
+    let all = plans.iter().flat_map(|plans| [&plans.images, &plans.upgrade]);
+    let proposal = Proposal::new(all, texts::question(&installation.cluster, &found, &hops))
+        .later(Later::Recovery)
+        .bundle(installation.bundle.digest())
+        .preview(would_change(&installation, &hops, &plans));
+    let mut approval = driver.approve(&installation.connected, proposal).await?;
     installation.accept()?;
-    let mut changed = 0;
-    for (number, (hop, plans)) in hops.iter().zip(&plans).enumerate() {
-        let there = at(&installation.cluster, hop);
-        let going = RunningHop { cluster: &there, installation: &mut installation, most: options.max_unavailable };
-        changed += going.go(plans).await?;
+    for (number, hop) in hops.iter().enumerate() {
+        let (images, upgrade) = (approval.next_plan()?, approval.next_plan()?);
+        let cluster = &at(&installation.cluster, hop);
+        let running =
+            RunningHop { cluster, installation: &mut installation, approval: &approval, most: options.max_unavailable };
+        running.run(images, upgrade).await?;
         refuse_further(&installation.connected.left_out, hop, hops.get(number + 1))?;
     }
     installation.delivered(DeliveryState::Upgraded)?;
-    let Connected { site, hosts, left_out, .. } = &installation.connected;
-    Ok(UpgradeOutcome {
-        changed: Some(changed),
-        hosts: hosts.len(),
-        seconds: begun.elapsed().as_secs_f64(),
-        text: texts::upgraded(&installation.cluster, hosts, site).await,
-        left_out: left_out.reasons(),
-    })
+    Ok(ClusterSummary::of(&installation.cluster, &installation.connected).await)
 }
 
 /// A kubelet that was left behind is never behind by more than the one hop: others follow when it has caught up.

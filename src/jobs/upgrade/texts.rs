@@ -3,28 +3,22 @@
 use std::collections::BTreeMap;
 
 use super::findings::UpgradeFindings;
+use crate::change::Question;
 use crate::cluster::Cluster;
 use crate::install::upgrade_facts::UpgradeFacts;
-use crate::language::Language;
 use crate::plan::upgrade::KubernetesRelease;
-use crate::site::{Hosts, Site, summary};
+use crate::say;
 
 /// What will be done, in full, before a yes.
-pub(super) fn question(cluster: &Cluster, findings: &UpgradeFindings, hops: &[KubernetesRelease]) -> String {
+pub(super) fn question(cluster: &Cluster, findings: &UpgradeFindings, hops: &[KubernetesRelease]) -> Question {
     let from = findings.running.api_servers.values().min().map_or_else(String::new, ToString::to_string);
     let way: Vec<&str> = [from.as_str()].into_iter().chain(hops.iter().map(KubernetesRelease::as_str)).collect();
-    if Language::spoken() == Language::Chinese {
-        return format!(
-            "将升级集群 {}：{}\n  每升一个次版本之前，先把镜像放到所有节点，并取回一份 etcd 快照\n  控制平面逐台升级，然后分批升级工作节点，期间它们的 Pod 会迁移到其他节点\n确定升级吗？",
-            cluster.name,
-            way.join(" -> ")
-        );
-    }
-    let mut text = format!("This upgrades cluster {}: {}\n", cluster.name, way.join(" -> "));
-    text.push_str("  before each release, images are placed on all nodes and a snapshot of etcd is fetched\n");
-    text.push_str("  control planes are upgraded one by one, then workers in batches; each node is drained first\n");
-    text.push_str("Upgrade it?");
-    text
+    Question::Required(say!(
+        "This upgrades cluster {name}: {releases}\n  before each release, images are placed on all nodes and a snapshot of etcd is \
+         fetched\n  control planes are upgraded one by one, then workers in batches; each node is drained first\nUpgrade it?",
+        name = cluster.name,
+        releases = way.join(" -> ")
+    ))
 }
 
 /// Which release each host runs, one line each.
@@ -49,11 +43,4 @@ pub(super) fn state_of_hosts(cluster: &Cluster, facts: &BTreeMap<String, Upgrade
     let mut lines = vec!["present state:".to_owned()];
     lines.extend(cluster.nodes().iter().map(|host| line(&host.name)));
     lines
-}
-
-/// What stands after an upgrade.
-pub(super) async fn upgraded(cluster: &Cluster, hosts: &Hosts, site: &Site) -> String {
-    let mut text = summary::of(cluster, hosts).await;
-    text.push_str(&format!("\nkubeconfig   {}\n", site.kubeconfig().display()));
-    text
 }

@@ -10,12 +10,18 @@ mod tests;
 
 use std::path::PathBuf;
 
+use minijinja::context;
+use minijinja::value::Serde;
+use time::UtcOffset;
+
 use super::status;
 use crate::cluster::Language;
 use crate::disk::FileAccess;
 use crate::error::JobError;
 use crate::event::Events;
 use crate::files;
+use crate::html::Page;
+use crate::install::monitoring::CONSOLE_IN_CHINESE;
 use crate::quantity::machine_zone;
 use crate::site::ConnectOptions;
 use model::SitePage;

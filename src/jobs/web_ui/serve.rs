@@ -14,7 +14,7 @@ use tokio::sync::{mpsc, oneshot};
 
 use super::model::SitePage;
 use super::{SitePageOptions, look, manual};
-use crate::cluster::{Cluster, Language};
+use crate::cluster::Language;
 use crate::error::{JobError, Kind};
 use crate::event::{Events, silent};
 use crate::http_server::serve_http;

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
+use minijinja::context;
 use minijinja::value::Serde;
 use time::{OffsetDateTime, UtcOffset};
 

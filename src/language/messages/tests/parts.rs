@@ -26,7 +26,7 @@ fn every_part_of_a_step_has_a_chinese_text() {
 fn titles(folder: &Path) -> BTreeSet<String> {
     let call = Regex::new(r#"Part::(?:command|wait)\(\s*(?:format!\(\s*)?"((?:[^"\\]|\\.)*)""#).unwrap();
     let mut files = Vec::new();
-    source::collect(folder, &mut files);
+    source::collect(folder, &[], &mut files);
     let titles =
         |(_, code): &(String, String)| call.captures_iter(code).map(|call| call[1].to_owned()).collect::<Vec<_>>();
     files.iter().flat_map(titles).collect()

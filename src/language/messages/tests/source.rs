@@ -24,7 +24,6 @@ const PASSED_OVER: &[&str] = &[
     "src/host/part",
     "src/image/serve/answer.rs",
     "src/image/serve/shelf.rs",
-    "src/site/summary.rs",
     "src/peer/message.rs",
     "src/peer/script.rs",
     "src/redact",

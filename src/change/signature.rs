@@ -2,17 +2,22 @@
 
 use std::path::{Path, PathBuf};
 
+use super::{Driver, Intent};
 use crate::cluster::Cluster;
 use crate::disk::{self, DocumentKind};
 use crate::error::{JobError, Kind};
-use crate::site::Intent;
 use crate::trust::{Namespace, PublicKey, Signature};
 
+impl Driver {
+    /// Fails if the site requires a signed plan, and there is none.
+    pub fn require_signature(&self, cluster: &Cluster) -> Result<(), JobError> {
+        self.progress.borrow_mut().approver = approved(cluster, &self.intent)?;
+        Ok(())
+    }
+}
+
 /// Who has approved what is to be run; `None` where the site asks for no approval, or where nothing is changed.
-///
-/// # Errors
-/// Nobody has, or the signature does not fit.
-pub fn approved(cluster: &Cluster, intent: &Intent) -> Result<Option<PublicKey>, JobError> {
+fn approved(cluster: &Cluster, intent: &Intent) -> Result<Option<PublicKey>, JobError> {
     let keys = &cluster.spec.approval.keys;
     let file = match intent {
         Intent::Show | Intent::Save(_) => return Ok(None),
@@ -54,8 +59,8 @@ fn signature_of(plan: &Path) -> PathBuf {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::change::PlanFile;
     use crate::plan::tests::cluster;
-    use crate::site::PlanFile;
     use crate::trust::SigningKey;
 
     fn told(cluster: &Cluster, intent: Intent) -> Result<Option<String>, String> {
