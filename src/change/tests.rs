@@ -8,7 +8,8 @@ use crate::error::Kind;
 use crate::event;
 use crate::host::part::Part;
 use crate::host::{Step, quote};
-use crate::plan::{Plan, Stages};
+use crate::plan::Plan;
+use crate::plan::stages::Stages;
 use crate::site::{ConfigFile, Connected, Site};
 
 const NOBODY: Answers = Answers::Nobody(|_| {});

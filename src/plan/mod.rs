@@ -23,7 +23,7 @@ mod rotate;
 mod saved_plan;
 mod scripts;
 mod settings;
-mod stages;
+pub(crate) mod stages;
 pub mod status;
 pub mod suffice;
 pub mod summary;

@@ -55,7 +55,8 @@ fn the_inside_imports_nothing_of_the_connected_side() {
 #[test]
 fn only_the_driver_uses_the_executor() {
     let uses = |file: &PathBuf| fs::read_to_string(file).unwrap().contains("Executor");
-    let users: Vec<String> = sources(&checkout().join("src")).into_iter().filter(uses).map(|file| module(&file)).collect();
+    let users: Vec<String> =
+        sources(&checkout().join("src")).into_iter().filter(uses).map(|file| module(&file)).collect();
     assert_eq!(users.iter().filter(|user| !user.starts_with("run")).collect::<Vec<_>>(), ["change::execute"]);
 }
 

@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use secrecy::{ExposeSecret, SecretString};
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::{CLEAN, JOINED, KUBECTL, binaries, kubeadm};
-use crate::cluster::{Host, ProxyMode};
+use crate::cluster::Host;
 use crate::host::part::{Directory, Part};
 use crate::host::{Step, Watch};
 use crate::install::certs::Keys;
@@ -22,14 +22,7 @@ pub fn initialise(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     let mut parts = keys(inputs);
     if !inputs.is_node(host) {
         parts.push(private("/etc/kubernetes/kk"));
-        let mut documents = documents(inputs, host)?;
-        // Without it every node answers ARP for the addresses of Services. Running clusters keep what they have.
-        if kubeadm::proxy_mode(inputs.cluster) == ProxyMode::Ipvs.name()
-            && let [.., Value::Object(proxy)] = &mut documents
-            && let Some(ipvs) = proxy.entry("ipvs").or_insert_with(|| json!({})).as_object_mut()
-        {
-            ipvs.entry("strictARP").or_insert(true.into());
-        }
+        let documents = documents(inputs, host)?;
         parts.push(config::file(CONFIG, config::yaml_stream("kubeadm.yaml", &documents)?, &documents));
     }
     let skip = if inputs.cluster.spec.kubernetes.disable_kube_proxy { " --skip-phases=addon/kube-proxy" } else { "" };
@@ -63,7 +56,7 @@ pub(super) fn own_name_servers(inputs: &Inputs) -> Option<Part> {
 /// Everything that kubeadm is told of a cluster, in the order in which it is written.
 pub(super) fn documents(inputs: &Inputs, host: &Host) -> Result<[Value; 4], InstallError> {
     let cluster = kubeadm::cluster(inputs)?;
-    Ok([kubeadm::init(inputs, host), cluster, kubeadm::kubelet(inputs), kubeadm::kube_proxy(inputs)])
+    Ok([kubeadm::init(inputs, host), cluster, kubeadm::kubelet(inputs), kubeadm::kube_proxy(inputs.cluster, None)])
 }
 
 /// The keys that every control plane shares.

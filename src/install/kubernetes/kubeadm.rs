@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde_json::{Map, Value, json};
 
 use super::{audit, checks};
-use crate::cluster::{Cluster, ContainerManager, Host, Kubernetes, Role};
+use crate::cluster::{Cluster, ContainerManager, Host, Kubernetes, ProxyMode, Role};
 use crate::install::{Inputs, InstallError, config, etcd};
 use crate::oci::reference;
 use crate::version;
@@ -233,16 +233,22 @@ pub fn proxy_mode(cluster: &Cluster) -> &str {
     told.unwrap_or(kubernetes.proxy_mode.name())
 }
 
-/// KubeProxyConfiguration, the user's laid over.
-pub fn kube_proxy(inputs: &Inputs) -> Value {
-    let spec = &inputs.cluster.spec;
-    let base = json!({
+/// KubeProxyConfiguration, with the user's settings on top. `running` is the one that the cluster has now.
+pub fn kube_proxy(cluster: &Cluster, running: Option<&Value>) -> Value {
+    let spec = &cluster.spec;
+    let mut base = json!({
         "apiVersion": "kubeproxy.config.k8s.io/v1alpha1",
         "kind": "KubeProxyConfiguration",
         "clusterCIDR": spec.network.kube_pods_cidr,
         "mode": spec.kubernetes.proxy_mode,
         "iptables": { "masqueradeAll": spec.kubernetes.masquerade_all },
     });
+    // Without it every node answers ARP for the addresses of Services. Clusters that already run IPVS keep their setting.
+    let ipvs = ProxyMode::Ipvs.name();
+    let runs_without = running.is_some_and(|now| now["mode"] == ipvs && now["ipvs"]["strictARP"] != true);
+    if proxy_mode(cluster) == ipvs && !runs_without {
+        base["ipvs"] = json!({ "strictARP": true });
+    }
     over(base, &spec.kubernetes.kube_proxy_configuration)
 }
 
@@ -256,6 +262,22 @@ fn over(base: Value, settings: &Map<String, Value>) -> Value {
 mod tests {
     use super::*;
     use crate::plan::tests::{cluster, with_inputs};
+
+    #[test]
+    fn ipvs_gets_strict_arp_unless_the_cluster_already_runs_without_it() {
+        let mut cluster = cluster();
+        let strict =
+            |cluster: &Cluster, running: Option<&Value>| kube_proxy(cluster, running)["ipvs"]["strictARP"] == true;
+        assert!(!strict(&cluster, None));
+        cluster.spec.kubernetes.proxy_mode = ProxyMode::Ipvs;
+        let created = kube_proxy(&cluster, None);
+        assert!(strict(&cluster, None));
+        assert_eq!(kube_proxy(&cluster, Some(&created)), created, "a new cluster has no drift");
+        assert!(strict(&cluster, Some(&json!({ "mode": "iptables", "ipvs": { "strictARP": false } }))));
+        assert!(!strict(&cluster, Some(&json!({ "mode": "ipvs", "ipvs": { "strictARP": false } }))));
+        cluster.spec.kubernetes.kube_proxy_configuration.insert("ipvs".into(), json!({ "strictARP": false }));
+        assert!(!strict(&cluster, Some(&created)));
+    }
 
     #[test]
     fn api_servers_send_docker_no_websockets() {

@@ -26,6 +26,7 @@ kk_remove_proxies() {
   for kk_unit in $kk_units; do
     mkdir -p "$kk_folder/$kk_unit.d"
     printf '%s\n' "$kk_text" >"$kk_folder/$kk_unit.d/$kk_file"
+    if [ -e /sys/fs/selinux/enforce ] && command -v restorecon >/dev/null; then restorecon -- "$kk_folder/$kk_unit.d" "$kk_folder/$kk_unit.d/$kk_file"; fi
   done
   systemctl daemon-reload
 }

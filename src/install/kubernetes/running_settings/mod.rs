@@ -53,10 +53,11 @@ pub fn wanted(inputs: &Inputs, live: &LiveCluster) -> Result<WantedSettings, Ins
     if let Some(etcd) = cluster.get_mut("etcd").and_then(Value::as_object_mut) {
         etcd.remove("local");
     }
+    let kube_proxy = kubeadm::kube_proxy(inputs.cluster, live.read(live::KUBE_PROXY).as_ref());
     Ok(WantedSettings {
         cluster,
         kubelet: document::with(&kubelet, &kubeadm::kubelet(inputs)),
-        kube_proxy: document::with(&default("KubeProxyConfiguration"), &kubeadm::kube_proxy(inputs)),
+        kube_proxy: document::with(&default("KubeProxyConfiguration"), &kube_proxy),
     })
 }
 
