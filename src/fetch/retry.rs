@@ -3,20 +3,19 @@
 use std::time::Duration;
 
 use reqwest::StatusCode;
-use reqwest::header::{HeaderMap, RETRY_AFTER};
+use reqwest::header::HeaderMap;
 
 use super::FetchError;
 use crate::pace::LeastRate;
+use crate::retry;
 
-/// How patient a client is.
+/// The limits of a download client.
 #[derive(Clone, Debug)]
 pub struct Retry {
-    /// Tries in a row that bring nothing new before it gives up.
+    /// Consecutive attempts without progress.
     pub tries: u32,
     /// Wait before the second try; doubled with each further one.
     pub first_wait: Duration,
-    /// The longest wait, whatever a server asks for.
-    pub longest_wait: Duration,
     /// How long a connection may take, an answer to begin, and the next `least` bytes of it.
     pub silence: Duration,
     /// Bytes that must come in `silence`: a server that is slower is given up, as one that broke off. Fewer are no progress
@@ -26,11 +25,9 @@ pub struct Retry {
 
 impl Default for Retry {
     fn default() -> Self {
-        let second = Duration::from_secs(1);
         Self {
-            tries: 5,
-            first_wait: second,
-            longest_wait: 60 * second,
+            tries: retry::ATTEMPTS,
+            first_wait: Duration::from_secs(1),
             silence: LeastRate::WINDOW,
             least: LeastRate::BYTES,
         }
@@ -42,9 +39,9 @@ pub(super) struct FailedTry {
     pub error: FetchError,
     /// It may work another time.
     pub again: bool,
-    /// As long the server asked us to wait.
+    /// The pause that the server asked for.
     pub wait: Option<Duration>,
-    /// Enough bytes arrived for patience to start again.
+    /// Enough bytes arrived to reset the count of attempts.
     pub progressed: bool,
 }
 
@@ -68,23 +65,17 @@ impl Retry {
     }
 
     pub(super) async fn run<T>(&self, mut attempt: impl AsyncFnMut() -> Result<T, FailedTry>) -> Result<T, FetchError> {
-        let mut left = self.tries.max(1);
-        let mut pause = self.first_wait;
+        let mut failures = 0;
         loop {
-            let miss = match attempt().await {
+            let failed = match attempt().await {
                 Ok(value) => return Ok(value),
-                Err(miss) => miss,
+                Err(failed) => failed,
             };
-            if miss.progressed {
-                left = self.tries.max(1);
-                pause = self.first_wait;
+            failures = if failed.progressed { 1 } else { failures + 1 };
+            match retry::pause(self.first_wait, failures, failed.wait) {
+                Some(pause) if failed.again && failures < self.tries => tokio::time::sleep(pause).await,
+                _ => return Err(failed.error),
             }
-            left -= 1;
-            if !miss.again || left == 0 {
-                return Err(miss.error);
-            }
-            tokio::time::sleep(miss.wait.unwrap_or(pause).min(self.longest_wait)).await;
-            pause *= 2;
         }
     }
 }
@@ -93,44 +84,19 @@ impl Retry {
 pub(super) fn refused(url: &str, status: StatusCode, headers: &HeaderMap) -> FailedTry {
     let miss = FailedTry::from(FetchError::Status { url: url.to_owned(), status: status.as_u16() });
     match status.as_u16() {
-        408 | 425 | 429 | 500 | 502..=504 => FailedTry { again: true, wait: retry_after(headers), ..miss },
+        408 | 425 | 429 | 500 | 502..=504 => FailedTry { again: true, wait: retry::asked(headers), ..miss },
         _ => miss,
     }
-}
-
-/// Seconds, or a date as HTTP writes it (RFC 9110, section 10.2.3).
-fn retry_after(headers: &HeaderMap) -> Option<Duration> {
-    let text = headers.get(RETRY_AFTER)?.to_str().ok()?.trim();
-    if let Ok(seconds) = text.parse() {
-        return Some(Duration::from_secs(seconds));
-    }
-    // RFC 2822's parser reads HTTP's dates, but for the name of the zone.
-    let text = text.strip_suffix("GMT").map(|rest| format!("{rest}+0000"))?;
-    let date = time::OffsetDateTime::parse(&text, &time::format_description::well_known::Rfc2822).ok()?;
-    Duration::try_from(date - time::OffsetDateTime::now_utc()).ok()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    #[test]
-    fn servers_are_waited_for_as_they_ask() {
-        let wait = |text: &str| {
-            let mut headers = HeaderMap::new();
-            headers.insert(RETRY_AFTER, text.parse().unwrap());
-            retry_after(&headers)
-        };
-        assert_eq!(wait("7"), Some(Duration::from_secs(7)));
-        assert!(wait("Fri, 31 Dec 2100 23:59:59 GMT").is_some_and(|wait| wait > Duration::from_secs(1 << 30)));
-        assert_eq!(wait("Fri, 31 Dec 1999 23:59:59 GMT"), None);
-        assert_eq!(wait("soon"), None);
-    }
-
     #[tokio::test]
-    async fn progress_starts_patience_anew() {
+    async fn progress_resets_the_attempts() {
         let error = || FetchError::Status { url: String::new(), status: 503 };
-        let retry = Retry { tries: 2, longest_wait: Duration::ZERO, ..Retry::default() };
+        let retry = Retry { tries: 2, first_wait: Duration::ZERO, ..Retry::default() };
         let mut tries = 0;
         let outcome: Result<(), _> = retry
             .run(async || {

@@ -82,7 +82,7 @@ impl RegistryClient {
                     return Ok(response);
                 }
                 Ok(response) => {
-                    let asked = retry::asked(&response);
+                    let asked = crate::retry::asked(response.headers());
                     (self.transport().refusal(response, &call.subject, password.is_some()).await, asked)
                 }
                 Err(error) => (error, None),
@@ -116,7 +116,7 @@ impl RegistryClient {
             *renewed = true;
             return Ok(None);
         }
-        let asked = retry::asked(&response);
+        let asked = crate::retry::asked(response.headers());
         let sent = authorization.is_some() && auth.has_credentials();
         let error = match self.transport().refusal(response, &call.subject, sent).await {
             // The token server took the credentials, so what is wrong is not the password.

@@ -92,7 +92,7 @@ impl RegistryClient {
             let (error, asked) = match self.transport().send(call, value).await {
                 Ok(response) if !matches!(response.status().as_u16(), 408 | 429 | 500..) => return Ok(response),
                 Ok(response) => {
-                    let asked = retry::asked(&response);
+                    let asked = crate::retry::asked(response.headers());
                     (self.transport().refusal(response, &call.subject, value.is_some()).await, asked)
                 }
                 Err(error) => (error, None),

@@ -3,30 +3,30 @@
 //! [`client::RegistryClient`] is one registry with one login; [`pull`] reads from it, [`push`] writes to it. [`serve`] is a registry
 //! itself, a read-only one. [`docker`] is how Docker pulls from a private one. [`harbor`] speaks the API that only Harbor has.
 
-pub mod attached;
+pub(crate) mod attached;
 mod auth;
-pub mod blob;
-pub mod client;
-pub mod cosign;
-pub mod docker;
-pub mod egress;
-pub mod error;
+pub(crate) mod blob;
+pub(crate) mod client;
+pub(crate) mod cosign;
+pub(crate) mod docker;
+pub(crate) mod egress;
+pub(crate) mod error;
 mod failure;
 mod gate;
 pub mod harbor;
-pub mod holdings;
+pub(crate) mod holdings;
 pub mod image_flaws;
 mod in_flight;
 mod index_search;
 mod login;
 pub mod manifest;
 mod parts;
-pub mod proxy;
+pub(crate) mod proxy;
 pub mod pull;
 pub mod push;
-pub mod referrer;
+pub(crate) mod referrer;
 pub mod registry;
-pub mod remove;
+pub(crate) mod remove;
 pub mod resolve;
 mod retry;
 pub mod serve;

@@ -58,7 +58,7 @@ impl Default for Patience {
             silence: LeastRate::WINDOW,
             least: LeastRate::BYTES,
             commit: Duration::from_secs(600),
-            attempts: 5,
+            attempts: crate::retry::ATTEMPTS,
             first_pause: Duration::from_millis(500),
         }
     }

@@ -25,7 +25,7 @@ impl World {
         let cache = Some(Arc::new(Cache::open(folder.path().to_owned(), &silent()).await.unwrap()));
         let rules = format!("*={}", server.base());
         let silence = Duration::from_millis(500);
-        let retry = Retry { tries: 3, longest_wait: Duration::from_millis(5), silence, ..Retry::default() };
+        let retry = Retry { tries: 3, first_wait: Duration::from_millis(5), silence, ..Retry::default() };
         let client = DownloadClient::new(MirrorRules::parse([rules.as_str()]).unwrap(), retry).unwrap();
         Self { server, folder, cache, client }
     }

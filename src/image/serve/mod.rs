@@ -8,16 +8,16 @@
 //! - [`admission`]: who is served, who waits, who is sent away.
 //! - [`listen`]: connections; [`body`]: blobs on their way, in bounded memory; [`tls`]: the server's certificate.
 
-pub mod admission;
-pub mod answer;
+pub(crate) mod admission;
+pub(crate) mod answer;
 mod body;
 pub mod listen;
-pub mod page;
+pub(crate) mod page;
 mod patient;
-pub mod range;
-pub mod route;
-pub mod shelf;
-pub mod tls;
+pub(crate) mod range;
+pub(crate) mod route;
+pub(crate) mod shelf;
+pub(crate) mod tls;
 
 pub use admission::ServerLimits;
 pub use listen::{RegistryServer, Served};
