@@ -9,6 +9,8 @@
 # `cargo test --lib messages::` prints the entries that are missing, ready to be pasted here.
 
 messages:
+  # cli/examples
+  "more in the manual: {}": "详见手册：{}"
   # cli/docs
   "the manual has nothing about {:?}": "手册中没有关于 {:?} 的内容"
   "try fewer words; kk docs lists all topics": "请减少搜索词；kk docs 会列出所有主题"
@@ -3676,6 +3678,9 @@ texts:
   "--help explains the command": "加 --help 查看说明"
   # cli/cri
   "The chosen nodes now run their pods in containerd.": "所选节点已改用 containerd 运行 Pod。"
+  # cli/examples
+  "Examples:": "示例："
+  "Manual:": "手册："
   # cli/key
   "{private} is the private key: keep it secret, and keep a backup\n{public} is the public key for sites:\n{line}": "{private} 是私钥：请妥善保密，并做好备份\n{public} 是公钥，供现场使用：\n{line}"
   "{path}: {by} endorses {key}": "{path}: {by} 为 {key} 背书"

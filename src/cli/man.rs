@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use clap::{Command, CommandFactory};
 
-use super::Cli;
+use super::{Cli, examples};
 use crate::disk::{self, FileAccess};
 use crate::error::{JobError, Kind};
 use crate::{say, ui};
@@ -22,7 +22,7 @@ pub struct Args {
 pub fn run(args: Args) -> Result<(), JobError> {
     disk::make_folders(&args.folder, FileAccess::Readable)
         .map_err(|source| refused(&args.folder, "cannot make the directory", source))?;
-    let mut root = Cli::command().disable_help_subcommand(true);
+    let mut root = examples::add(Cli::command()).disable_help_subcommand(true);
     root.build();
     let count = write(&root, &args.folder)?;
     let folder = args.folder.display();

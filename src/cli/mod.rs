@@ -18,6 +18,7 @@ mod cri;
 mod delete;
 mod docs;
 mod etcd;
+mod examples;
 mod explain;
 mod flags;
 mod history;
@@ -249,8 +250,8 @@ pub fn main() -> ExitCode {
         Err(instead) => return failed(&JobError::new(Kind::Usage, instead)),
     };
     let cli = match language {
-        Language::English => overview::parse(translated.arguments),
-        Language::Chinese => match chinese::parse(translated.arguments) {
+        Language::English => overview::parse(&translated.arguments),
+        Language::Chinese => match chinese::parse(&translated.arguments) {
             Ok(cli) => cli,
             Err(error) => return failed(&error),
         },
@@ -271,7 +272,7 @@ pub fn main() -> ExitCode {
     }
     match outcome {
         Ok(()) => ExitCode::SUCCESS,
-        Err(error) => failed(&error),
+        Err(error) => failed(&examples::with_topic(error, &translated.arguments)),
     }
 }
 

@@ -2,9 +2,9 @@
 //! and then all commands by what they are for.
 
 use clap::builder::StyledStr;
-use clap::{Command, CommandFactory, FromArgMatches};
+use clap::{Command, CommandFactory, FromArgMatches, Parser};
 
-use super::Cli;
+use super::{Cli, examples};
 use crate::language::lines::{cells, wrap};
 
 /// The commands of a first delivery, in the order in which they are run.
@@ -70,8 +70,12 @@ const ENGLISH: OverviewHeadings<'_> = OverviewHeadings {
 };
 
 /// Reads a command line as [`clap::Parser::parse_from`] does, with this help.
-pub fn parse(arguments: Vec<std::ffi::OsString>) -> Cli {
-    let mut command = Cli::command();
+pub fn parse(arguments: &[std::ffi::OsString]) -> Cli {
+    // Most command lines are valid and ask for no help.
+    if let Ok(cli) = Cli::try_parse_from(arguments) {
+        return cli;
+    }
+    let mut command = examples::add(Cli::command());
     let template = template(&command, &ENGLISH, terminal_width());
     command = command.help_template(template);
     let mut matches = command.try_get_matches_from_mut(arguments).unwrap_or_else(|error| error.exit());

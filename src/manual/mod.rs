@@ -1,5 +1,6 @@
 //! The manual inside the binary: the guides, concepts and reference pages of `docs`, in English and Chinese. Pure.
 
+mod examples;
 mod render;
 
 use std::cmp::Reverse;
@@ -9,6 +10,7 @@ use pulldown_cmark::{Event, Tag, TagEnd};
 
 use crate::language::Language;
 
+pub use examples::{CommandPage, Examples};
 pub use render::{html, text};
 
 static ENGLISH: [Dir<'_>; 3] = [

@@ -150,7 +150,8 @@ async fn an_output_is_written_to_where_its_link_leads() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_lock_is_written_alone_and_checked() {
     let world = World::new().await;
-    let lock = |more: &[&str]| world.run(&[&["manifest", "lock", "-m", "manifest.yaml"], more].concat());
+    let command: Vec<&str> = "kk manifest lock -m manifest.yaml".split(' ').skip(1).collect();
+    let lock = |more: &[&str]| world.run(&[&command, more].concat());
     let (code, stderr) = failure(lock(&["--check"]));
     assert_eq!(code, 3);
     assert!(stderr.contains("there is no lock manifest.lock"), "{stderr}");

@@ -9,7 +9,7 @@ use std::ffi::OsString;
 use clap::builder::{PossibleValue, StyledStr};
 use clap::{Arg, Command, CommandFactory, FromArgMatches, Parser};
 
-use super::{Cli, overview};
+use super::{Cli, examples, overview};
 use crate::error::JobError;
 use crate::language::catalogue::{ClapHeadings, HelpTexts};
 use crate::language::lines::{cells, wrap};
@@ -21,13 +21,13 @@ const INDENT: usize = 10;
 const AROUND_FLAGS: usize = 4;
 
 /// Reads a command line as [`clap::Parser::parse_from`] does, with help in Chinese. A mistake comes back as an error.
-pub fn parse(arguments: Vec<OsString>) -> Result<Cli, JobError> {
+pub fn parse(arguments: &[OsString]) -> Result<Cli, JobError> {
     // Most command lines are right and ask for no help, so nothing needs translation.
-    if let Ok(cli) = Cli::try_parse_from(&arguments) {
+    if let Ok(cli) = Cli::try_parse_from(arguments) {
         return Ok(cli);
     }
     let width = overview::terminal_width();
-    let command = translate(Cli::command().term_width(width), width);
+    let command = translate(examples::add(Cli::command()).term_width(width), width);
     let read = command.try_get_matches_from(arguments);
     let read = read.and_then(|mut matches| Cli::from_arg_matches_mut(&mut matches));
     read.map_err(|error| mistakes::explain(&error).unwrap_or_else(|| error.exit()))
@@ -175,5 +175,6 @@ fn template(command: &Command, headings: &ClapHeadings) -> StyledStr {
         section(&headings.arguments, "positionals");
     }
     section(&headings.options, "options");
+    template.push_str("{after-help}");
     template.into()
 }

@@ -4,6 +4,16 @@ use clap::{Arg, ArgAction, Command, CommandFactory};
 
 use super::{agree, cell};
 
+const TABLE: &str = "\n| argument or flag | what it does | default |\n|---|---|---|\n";
+
+/// Listed once, as `kk create cluster` has them. All commands have the first group.
+const SHARED: [(&str, &[&str]); 4] = [
+    ("Flags of all commands", &["debug", "log-level"]),
+    ("Plan flags", &["dry-run", "save-plan", "plan", "yes"]),
+    ("SSH flags", &["accept-new-host-keys", "known-hosts", "ssh-config", "concurrency"]),
+    ("Output flag", &["output"]),
+];
+
 #[test]
 fn the_command_line() {
     let mut root = kk::cli::Cli::command();
@@ -18,8 +28,14 @@ fn the_command_line() {
     for (name, command) in &commands {
         page.push_str(&format!("- [`{name}`](#{}): {}\n", name.replace(' ', "-"), about(command)));
     }
+    let model = &commands.iter().find(|(name, _)| name == "kk create cluster").unwrap().1;
+    let shared = SHARED
+        .map(|(heading, flags)| (heading, flags.iter().map(|flag| row(flag_of(model, flag))).collect::<Vec<_>>()));
+    for (heading, rows) in &shared {
+        page.push_str(&format!("\n## {heading}\n{TABLE}{}", rows.concat()));
+    }
     for (name, command) in &commands {
-        describe(name, command, &mut page);
+        describe(name, command, &shared, &mut page);
     }
     agree("cli.md", page);
 }
@@ -40,7 +56,7 @@ fn about(command: &Command) -> String {
     command.get_about().map(ToString::to_string).unwrap_or_default()
 }
 
-fn describe(name: &str, command: &Command, page: &mut String) {
+fn describe(name: &str, command: &Command, shared: &[(&str, Vec<String>)], page: &mut String) {
     page.push_str(&format!("\n## {name}\n\n{}.\n", about(command).trim_end_matches('.')));
     let long = command.get_long_about().map(ToString::to_string).unwrap_or_default();
     if let Some((_, rest)) = long.split_once("\n\n") {
@@ -48,13 +64,30 @@ fn describe(name: &str, command: &Command, page: &mut String) {
     }
     let usage = command.clone().render_usage().to_string();
     page.push_str(&format!("\n```text\n{}\n```\n", usage.trim_start_matches("Usage: ").trim()));
-    page.push_str("\n| argument or flag | what it does | default |\n|---|---|---|\n");
-    for argument in command.get_arguments().filter(|argument| !argument.is_hide_set()) {
-        if ["help", "version"].contains(&argument.get_id().as_str()) {
-            continue;
+    let listed =
+        |argument: &&Arg| !argument.is_hide_set() && !["help", "version"].contains(&argument.get_id().as_str());
+    let mut rows: Vec<String> = command.get_arguments().filter(listed).map(row).collect();
+    let mut groups = Vec::new();
+    for (index, (heading, group)) in shared.iter().enumerate() {
+        if group.iter().all(|row| rows.contains(row)) {
+            rows.retain(|row| !group.contains(row));
+            groups.extend((index > 0).then(|| format!("[{heading}](#{})", heading.to_lowercase().replace(' ', "-"))));
         }
-        page.push_str(&format!("| {} | {} | {} |\n", spelling(argument), meaning(argument), default(argument)));
     }
+    if !rows.is_empty() {
+        page.push_str(&format!("{TABLE}{}", rows.concat()));
+    }
+    if !groups.is_empty() {
+        page.push_str(&format!("\nAlso: {}.\n", groups.join(", ")));
+    }
+}
+
+fn flag_of<'a>(command: &'a Command, long: &str) -> &'a Arg {
+    command.get_arguments().find(|argument| argument.get_long() == Some(long)).unwrap()
+}
+
+fn row(argument: &Arg) -> String {
+    format!("| {} | {} | {} |\n", spelling(argument), meaning(argument), default(argument))
 }
 
 /// `-f, --filename FILE`
