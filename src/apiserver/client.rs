@@ -76,11 +76,6 @@ impl ApiClient {
         Ok(Self { http, server, token })
     }
 
-    /// The server, as the kubeconfig names it.
-    pub fn server(&self) -> &str {
-        &self.server
-    }
-
     /// Hands every object of a list to `each`, such as those of `/api/v1/pods`.
     pub async fn list<T: DeserializeOwned>(&self, path: &str, mut each: impl FnMut(T)) -> Result<(), ApiError> {
         let mut next = String::new();

@@ -1,22 +1,22 @@
 //! The Application kind: what a vendor delivers to run on a cluster. Services, what keeps their data, how that data comes to a new
 //! version and back, and the questions that a site answers. Pure.
 
-pub mod answers;
-pub mod binary;
+pub(crate) mod answers;
+pub(crate) mod binary;
 mod carried;
-pub mod compose;
-pub mod duration;
+pub(crate) mod compose;
+pub(crate) mod duration;
 mod file;
-pub mod fill;
+pub(crate) mod fill;
 mod kind;
-pub mod monitoring;
-pub mod objects;
+pub(crate) mod monitoring;
+pub(crate) mod objects;
 mod record;
 #[cfg(test)]
 pub(crate) mod sample;
 mod service;
 mod validate;
-pub mod variants;
+pub(crate) mod variants;
 
 pub use carried::{LARGEST_FILE, PLACE, carried, place};
 pub use file::{read, read_for_export};

@@ -10,34 +10,34 @@
 //!
 //! A bundle is hostile until it is verified: [`Bundle<Unverified>`] shows its inventory and nothing else.
 
-pub mod archive_format;
-pub mod complete;
-pub mod compressed_blob;
-pub mod content;
-pub mod diff;
-pub mod entry;
-pub mod fault;
-pub mod foreign;
+pub(crate) mod archive_format;
+pub(crate) mod complete;
+pub(crate) mod compressed_blob;
+pub(crate) mod content;
+pub(crate) mod diff;
+pub(crate) mod entry;
+pub(crate) mod fault;
+pub(crate) mod foreign;
 mod frame;
 mod head;
 mod header;
 pub mod inventory;
 pub mod inventory_check;
-pub mod inventory_fault;
+pub(crate) mod inventory_fault;
 pub mod layout;
 pub mod medium;
 mod names;
 pub mod parts;
-pub mod read;
-pub mod recover;
+pub(crate) mod read;
+pub(crate) mod recover;
 #[cfg(test)]
 mod sample;
 pub mod sign;
-pub mod store;
+pub(crate) mod store;
 #[cfg(test)]
 mod tests;
 mod uses;
-pub mod verify;
+pub(crate) mod verify;
 pub mod write;
 
 pub use archive_format::ArchiveFormat;

@@ -8,8 +8,7 @@ use crate::error::Kind;
 use crate::event;
 use crate::host::part::Part;
 use crate::host::{Step, quote};
-use crate::plan::Plan;
-use crate::plan::stages::Stages;
+use crate::plan::{self, Plan};
 use crate::site::{ConfigFile, Connected, Site};
 
 const NOBODY: Answers = Answers::Nobody(|_| {});
@@ -39,9 +38,7 @@ impl Local {
     fn plan(&self, name: &str) -> Plan {
         let file = quote(self.path(name).to_str().unwrap()).to_string();
         let part = Part::command("Create a file", format!("[ -e {file} ]"), format!("touch {file}"));
-        let mut stages = Stages::in_sequence();
-        stages.stage("files", "Files").on(&self.cluster.spec.hosts[0].name, [Step::new("file", "File", vec![part])]);
-        stages.plan(&self.cluster)
+        plan::on_control_plane(&self.cluster, &self.cluster.spec.hosts[0].name, Step::new("file", "File", vec![part]))
     }
 
     async fn connect(&self, driver: &Driver) -> Connected {

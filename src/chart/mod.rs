@@ -1,18 +1,18 @@
 //! Helm charts: archives that are read with care, directories that become archives, repositories of them, and the images
 //! that they ask for.
 
-pub mod archive;
-pub mod confined;
-pub mod documents;
+pub(crate) mod archive;
+pub(crate) mod confined;
+pub(crate) mod documents;
 mod downloads;
 pub mod folder;
-pub mod helm;
+pub(crate) mod helm;
 mod ignore;
 pub mod images;
 mod references;
-pub mod repository;
-pub mod schema;
-pub mod values;
+pub(crate) mod repository;
+pub(crate) mod schema;
+pub(crate) mod values;
 
 pub use archive::{ChartContents, ChartError, ChartMetadata};
 pub use helm::{Helm, HelmError, RenderOptions};

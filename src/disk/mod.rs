@@ -19,10 +19,10 @@ mod text;
 pub use create::{FileAccess, clear, create, create_new, replace, replace_synced, resume, settle_umask, sync};
 pub use document::DocumentKind;
 pub use folder::{make_folders, may_run_programs, own_folder};
-pub use leftover::{RefusedLeftover, open_own};
-pub use output::{OutputError, OutputFile, find_output};
-pub use read::{ExposedSecret, FileReadError, exposed_secrets, open, read, read_secret, read_text, read_whole};
-pub use text::{TextError, decode};
+pub use leftover::open_own;
+pub use output::{OutputFile, find_output};
+pub use read::{exposed_secrets, open, read, read_secret, read_text, read_whole};
+pub use text::decode;
 
 /// The running binary, even if its file has been replaced (proc(5)).
 pub const OWN_BINARY: &str = "/proc/self/exe";

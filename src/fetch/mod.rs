@@ -3,18 +3,18 @@
 mod blob;
 mod body;
 mod bundles;
-pub mod cache;
+pub(crate) mod cache;
 mod client;
 mod download;
 mod error;
-pub mod exports;
+pub(crate) mod exports;
 mod intake;
 mod listing;
 pub mod mirror;
 mod part;
 mod record;
 mod retry;
-pub mod staging;
+pub(crate) mod staging;
 mod validators;
 
 pub use blob::BlobError;

@@ -20,21 +20,21 @@
 
 pub mod advisory;
 pub mod claim;
-pub mod contents;
-pub mod database;
-pub mod holding;
-pub mod parallel;
-pub mod range;
+pub(crate) mod contents;
+pub(crate) mod database;
+pub(crate) mod holding;
+pub(crate) mod parallel;
+pub(crate) mod range;
 mod reason;
-pub mod records;
-pub mod release;
+pub(crate) mod records;
+pub(crate) mod release;
 pub mod search;
-pub mod site;
-pub mod support;
-pub mod system;
-pub mod tag;
-pub mod verdict;
-pub mod version;
+pub(crate) mod site;
+pub(crate) mod support;
+pub(crate) mod system;
+pub(crate) mod tag;
+pub(crate) mod verdict;
+pub(crate) mod version;
 
 pub use holding::{Holding, Product};
 pub use records::{Records, RecordsError};

@@ -3,16 +3,16 @@
 pub mod facts;
 mod frame;
 pub mod here;
-pub mod idle;
+pub(crate) mod idle;
 pub mod lease;
-pub mod local;
-pub mod machine;
+pub(crate) mod local;
+pub(crate) mod machine;
 pub mod part;
 mod quote;
 pub mod relay;
 pub mod shown;
 pub mod ssh;
-pub mod step;
+pub(crate) mod step;
 mod stream;
 
 pub use facts::{Clearing, Facts};

@@ -7,40 +7,40 @@
 //! - [`addon`] and [`registry`]: besides their verbs, the way of addons to releases, and work in the private registry.
 //! - [`password`]: passwords and passphrases from outside.
 
-pub mod addon;
-pub mod adopt;
-pub mod app;
-pub mod artifact;
+pub(crate) mod addon;
+pub(crate) mod adopt;
+pub(crate) mod app;
+pub(crate) mod artifact;
 mod bundle;
-pub mod cache;
-pub mod certs;
+pub(crate) mod cache;
+pub(crate) mod certs;
 pub mod config;
 pub mod create;
-pub mod cri;
-pub mod delete;
-pub mod etcd;
-pub mod fleet;
-pub mod history;
-pub mod host;
-pub mod init;
-pub mod installation;
-pub mod key;
-pub mod kubeconfig;
-pub mod lease;
-pub mod move_cluster;
-pub mod other_cluster;
-pub mod password;
-pub mod plugin;
-pub mod precheck;
-pub mod receipt;
-pub mod registry;
-pub mod registry_proxy;
-pub mod relay;
-pub mod report;
-pub mod status;
-pub mod support_bundle;
-pub mod upgrade;
-pub mod web_ui;
+pub(crate) mod cri;
+pub(crate) mod delete;
+pub(crate) mod etcd;
+pub(crate) mod fleet;
+pub(crate) mod history;
+pub(crate) mod host;
+pub(crate) mod init;
+pub(crate) mod installation;
+pub(crate) mod key;
+pub(crate) mod kubeconfig;
+pub(crate) mod lease;
+pub(crate) mod move_cluster;
+pub(crate) mod other_cluster;
+pub(crate) mod password;
+pub(crate) mod plugin;
+pub(crate) mod precheck;
+pub(crate) mod receipt;
+pub(crate) mod registry;
+pub(crate) mod registry_proxy;
+pub(crate) mod relay;
+pub(crate) mod report;
+pub(crate) mod status;
+pub(crate) mod support_bundle;
+pub(crate) mod upgrade;
+pub(crate) mod web_ui;
 
 /// `node1, node2`
 fn names(hosts: &[&crate::cluster::Host]) -> String {

@@ -4,9 +4,9 @@
 //! by [`crate::say!`]. Errors, warnings and findings are made in English, because journals and JSON keep them so, and [`message`]
 //! translates them when they are printed. Commands, stages and steps are translated by their names ([`catalogue`]).
 
-pub mod catalogue;
-pub mod fields;
-pub mod lines;
+pub(crate) mod catalogue;
+pub(crate) mod fields;
+pub(crate) mod lines;
 mod messages;
 #[cfg(test)]
 mod tests;

@@ -2,9 +2,9 @@
 
 mod file;
 mod image;
-pub mod insert;
+pub(crate) mod insert;
 mod kind;
-pub mod lock;
+pub(crate) mod lock;
 mod validate;
 
 pub use file::{Manifest, load, read};

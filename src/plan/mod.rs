@@ -1,21 +1,21 @@
 //! Plans: immutable lists of stages, each of steps on hosts, with no choice left to the executor.
 
 mod adopt;
-pub mod application;
+pub(crate) mod application;
 mod changes;
 mod create;
-pub mod drift;
+pub(crate) mod drift;
 mod endpoint;
 mod etcd;
-pub mod expiry;
+pub(crate) mod expiry;
 pub mod leave;
-pub mod migrate;
+pub(crate) mod migrate;
 mod moved;
 mod operator;
-pub mod ownership;
+pub(crate) mod ownership;
 pub mod preflight;
 mod preview;
-pub mod registry;
+pub(crate) mod registry;
 mod release;
 mod remove;
 mod renew;
@@ -23,10 +23,10 @@ mod rotate;
 mod saved_plan;
 mod scripts;
 mod settings;
-pub(crate) mod stages;
-pub mod status;
-pub mod suffice;
-pub mod summary;
+mod stages;
+pub(crate) mod status;
+pub(crate) mod suffice;
+pub(crate) mod summary;
 mod survey;
 #[cfg(test)]
 pub(crate) mod tests;

@@ -1,13 +1,13 @@
 //! Executes a Plan: concurrency, timeouts, journal, lock.
 
 mod bring;
-pub mod chain;
+pub(crate) mod chain;
 mod command;
 mod error;
 mod execute;
 mod executor;
-pub mod history;
-pub mod journal;
+pub(crate) mod history;
+pub(crate) mod journal;
 pub mod lease;
 mod lock;
 mod operator;
@@ -24,7 +24,7 @@ mod stop;
 mod survey;
 #[cfg(test)]
 mod tests;
-pub mod timeline;
+pub(crate) mod timeline;
 mod trouble;
 mod watch;
 

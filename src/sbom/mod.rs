@@ -9,25 +9,25 @@
 //! Layers are hostile: sizes, counts, strings and nesting are bounded.
 
 pub mod apk;
-pub mod archive;
-pub mod coverage;
+pub(crate) mod archive;
+pub(crate) mod coverage;
 pub mod document;
 pub mod dpkg;
-pub mod go;
-pub mod image;
-pub mod java;
+pub(crate) mod go;
+pub(crate) mod image;
+pub(crate) mod java;
 pub mod layer;
 mod lines;
-pub mod modules;
-pub mod package;
-pub mod purl;
+pub(crate) mod modules;
+pub(crate) mod package;
+pub(crate) mod purl;
 pub mod release;
 pub mod rpm;
-pub mod scan;
-pub mod scripts;
+pub(crate) mod scan;
+pub(crate) mod scripts;
 #[cfg(test)]
 pub(crate) mod tests;
-pub mod zip;
+pub(crate) mod zip;
 
 pub use document::document;
 pub use image::{ImagePackages, stack};

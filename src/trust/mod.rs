@@ -17,7 +17,7 @@ pub mod receipt;
 mod signature;
 mod signature_file;
 mod signing_key;
-pub mod support;
+pub(crate) mod support;
 #[cfg(test)]
 mod tests;
 

@@ -8,9 +8,6 @@ pub const LENGTH: usize = 512;
 /// No bundle is cut into more parts: their numbers have three digits.
 pub const MAX_PARTS: u32 = 999;
 
-/// The size below which parts stay unless asked otherwise: FAT32 takes files of up to 2^32 - 1 bytes.
-pub const DEFAULT_SIZE: u64 = 4 << 30;
-
 /// No bundle has more bytes.
 const MOST: u64 = 1 << 50;
 
@@ -136,7 +133,7 @@ mod tests {
 
     #[test]
     fn parts_of_four_gibibytes_fit_on_fat32() {
-        let cut = Cut::new(10 << 30, DEFAULT_SIZE).unwrap();
+        let cut = Cut::new(10 << 30, 4 << 30).unwrap();
         assert_eq!(cut.count(), 3);
         assert!(cut.length(1) + LENGTH as u64 <= u64::from(u32::MAX));
         assert_eq!((1..=3).map(|index| cut.length(index)).sum::<u64>(), 10 << 30);

@@ -6,13 +6,13 @@
 //!
 //! A part's digests say which part a medium has damaged. What a bundle holds is proven as ever, by its inventory.
 
-pub mod cut;
-pub mod damage;
+pub(crate) mod cut;
+pub(crate) mod damage;
 pub mod find;
-pub mod header;
-pub mod join;
-pub mod medium;
-pub mod write;
+pub(crate) mod header;
+pub(crate) mod join;
+pub(crate) mod medium;
+pub(crate) mod write;
 
 pub use cut::{Cut, CutError};
 pub use damage::{Incomplete, size_text};

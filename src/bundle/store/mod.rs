@@ -16,7 +16,6 @@ use std::fs;
 use std::io::{self, Read, Seek, SeekFrom};
 use std::path::{Path, PathBuf};
 
-pub use keep::{PrunedStore, StoredBundle};
 pub use put::PutOutcome;
 
 use super::content::{ContentHolder, ExpectedContent};

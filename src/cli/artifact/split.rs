@@ -67,12 +67,6 @@ pub fn run(args: Args) -> Result<(), JobError> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::bundle::parts::cut::DEFAULT_SIZE;
-
-    #[test]
-    fn the_default_size_fits_fat32() {
-        assert_eq!(quantity::parse_bytes("4G"), Ok(DEFAULT_SIZE));
-    }
 
     #[test]
     fn numbers_are_one_or_a_range() {

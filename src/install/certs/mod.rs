@@ -5,10 +5,10 @@ mod host_certificates;
 mod issue;
 mod keys;
 mod name;
-pub mod on_hosts;
+pub(crate) mod on_hosts;
 mod pkcs8;
 mod read;
-pub mod rotation;
+pub(crate) mod rotation;
 mod supplied;
 
 pub use adopted::{AdoptError, Adopted};

@@ -2,7 +2,7 @@
 
 mod backup;
 mod concern;
-pub mod members;
+pub(crate) mod members;
 pub mod membership;
 pub mod moved;
 pub mod path;

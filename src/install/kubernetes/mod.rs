@@ -5,7 +5,7 @@ mod auto_renew;
 mod binaries;
 mod checks;
 mod concern;
-pub mod everywhere;
+pub(crate) mod everywhere;
 mod fields;
 mod init;
 mod join;
@@ -14,7 +14,7 @@ mod kubeconfig;
 mod moved;
 pub mod running_settings;
 mod static_pods;
-pub mod upgrade;
+pub(crate) mod upgrade;
 
 use std::time::Duration;
 

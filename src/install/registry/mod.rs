@@ -2,14 +2,14 @@
 
 mod access;
 mod address;
-pub mod backup;
+pub(crate) mod backup;
 mod certificate;
-pub mod distribution;
+pub(crate) mod distribution;
 mod existing;
-pub mod harbor;
+pub(crate) mod harbor;
 mod pull;
 mod service;
-pub mod virtual_address;
+pub(crate) mod virtual_address;
 
 pub use access::{Instance, administered, for_nodes, for_operator, instances, instances_for_nodes};
 pub use address::{HTTPS, RegistryAddress, port_for_nodes};

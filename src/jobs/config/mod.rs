@@ -1,5 +1,5 @@
 //! `kk config`
 
-pub mod explain;
-pub mod template;
+pub(crate) mod explain;
+pub(crate) mod template;
 pub mod view;

@@ -1,8 +1,8 @@
 //! `kk create`
 
-pub mod application;
-pub mod cluster;
+pub(crate) mod application;
+pub(crate) mod cluster;
 pub mod config;
 pub mod manifest;
 mod newcomers;
-pub mod this_machine;
+pub(crate) mod this_machine;

@@ -12,4 +12,4 @@ pub mod status;
 pub(super) mod tasks;
 mod unneeded;
 
-pub use check::{FaultyImage, RegistryFlaws};
+pub use check::RegistryFlaws;

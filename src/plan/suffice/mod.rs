@@ -4,8 +4,8 @@
 mod needs;
 mod report;
 
-pub use needs::{AskedImage, ClusterNeeds, NeededChart, NeededComponent, NeededImage, NeededPackages};
-pub use report::{Missing, NeedMet, Possible, SufficiencyReport, Unused, report};
+pub use needs::{AskedImage, ClusterNeeds};
+pub use report::{Missing, SufficiencyReport, report};
 
 use super::InstallExtent;
 use crate::bundle::Inventory;

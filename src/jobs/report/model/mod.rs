@@ -23,9 +23,9 @@ use crate::run::history::PastRun;
 use crate::site::Delivery;
 
 pub use certificates::ReportedCertificate;
-pub use checks::{CheckResult, ConcernChecks};
-pub use delivery::{DeliveredBundle, DeliveredVersion, ReportedReceipt};
-pub use hosts::{HostGroup, ReportedHost};
+pub use checks::ConcernChecks;
+pub use delivery::{DeliveredBundle, ReportedReceipt};
+pub use hosts::HostGroup;
 pub use runs::{RunLine, Runs};
 
 /// The concern of `kk status` that compares hosts with the cluster file.
