@@ -9,7 +9,7 @@ runs() { run_kk history -f "$cluster_file" --output json | wc -l; }
 
 # approved asks|runs WORDS… [FLAG…]: without --yes and without a terminal, a command that asks ends with exit code 8.
 approved() {
-    local asks=$1 name=plans-$2-${3//[^a-z]/} plan=$work/plan.json before started=$SECONDS
+    local asks=$1 name=plans-$2${3:+-${3//[^a-z]/}} plan=$work/plan.json before started=$SECONDS
     shift
     before=$(runs)
     rm -f "$plan"
@@ -43,7 +43,7 @@ etcd() {
 registry() {
     approved runs registry backup --to /mnt/backup/registry
     approved asks registry restore --from /mnt/backup/registry
-    on node5 sh -c 'rm -r "$(find / -xdev -type d -path "*/v2/repositories/*" -name pause -not -path "/mnt/backup/*" | head -n 1)"'
+    on node5 rm -r /mnt/registry/docker/registry/v2/repositories/registry.k8s.io/pause
     approved runs registry repair -a "$bundle"
     kk plans-registry-check registry check "${reach[@]}"
 }
