@@ -1,4 +1,4 @@
-//! The client: lists, page by page, each bounded.
+//! The API client. Lists objects page by page, with limits on the size and number of pages.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -18,16 +18,16 @@ use super::objects::ListPage;
 use crate::image::tls::certificates;
 use crate::pace::{LeastRate, Pace, TooSlow};
 
-/// Objects a page (Kubernetes' API, "Retrieving large results sets in chunks").
+/// Objects per page (Kubernetes API, "Retrieving large results sets in chunks").
 const PAGE: usize = 250;
-/// The largest page that is read, in bytes: a pod has some ten thousand.
+/// Maximum page size in bytes. A pod takes some ten thousand.
 const LARGEST_PAGE: usize = 64 << 20;
-/// Pages at most: more pods than the largest cluster that Kubernetes is tested with has (150 000).
+/// Maximum number of pages: enough for more pods than the largest cluster that Kubernetes is tested with (150 000).
 const MOST_PAGES: usize = 1000;
-/// For a connection, and for an answer to begin.
+/// Timeout for connecting and for the start of a response.
 const PATIENCE: Duration = Duration::from_secs(30);
 
-/// Why the API server did not answer as it should.
+/// An error from a request to the API server.
 #[derive(Debug, thiserror::Error)]
 pub enum ApiError {
     #[error("{0} of the kubeconfig cannot be used: {1}")]
@@ -48,7 +48,7 @@ pub enum ApiError {
     Shape { server: String, path: String, source: serde_json::Error },
 }
 
-/// Asks one API server. It trusts the cluster's CA alone, and follows no redirect.
+/// A client for one API server. Trusts only the cluster's CA and does not follow redirects.
 pub struct ApiClient {
     http: reqwest::Client,
     server: String,
@@ -56,7 +56,7 @@ pub struct ApiClient {
 }
 
 impl ApiClient {
-    /// Sets up TLS and connects nowhere yet.
+    /// Sets up TLS without connecting.
     pub fn new(access: &ApiAccess) -> Result<Self, ApiError> {
         let server = access.server.clone();
         let setup =
@@ -76,7 +76,7 @@ impl ApiClient {
         Ok(Self { http, server, token })
     }
 
-    /// Hands every object of a list to `each`, such as those of `/api/v1/pods`.
+    /// Calls `each` for every object of a list such as `/api/v1/pods`.
     pub async fn list<T: DeserializeOwned>(&self, path: &str, mut each: impl FnMut(T)) -> Result<(), ApiError> {
         let mut next = String::new();
         for _ in 0..MOST_PAGES {
@@ -135,7 +135,7 @@ impl ApiClient {
     }
 }
 
-/// TLS 1.2 or 1.3 with *ring*, the cluster's CA, and the user's certificate where there is one.
+/// Configures TLS 1.2 or 1.3 with *ring*, the cluster's CA, and the client certificate, if any.
 fn tls(access: &ApiAccess) -> Result<ClientConfig, ApiError> {
     let wrong = |what: &'static str| move |reason: String| ApiError::Credentials(what, reason);
     let authority = wrong("certificate-authority");
@@ -158,7 +158,7 @@ fn tls(access: &ApiAccess) -> Result<ClientConfig, ApiError> {
         ApiLogin::Certificate { chain_pem, key_pem } => {
             let chain: Vec<CertificateDer<'static>> =
                 certificates(chain_pem).map_err(|error| wrong("client-certificate")(error.to_string()))?;
-            // What is wrong with a key is not repeated: it might show some of it.
+            // Drop the parse error: it could reveal part of the key.
             let key = PrivateKeyDer::from_pem_slice(key_pem.expose_secret().as_bytes())
                 .map_err(|_| wrong("client-key")("it is not a PEM key".into()))?;
             builder.with_client_auth_cert(chain, key).map_err(|error| wrong("client-key")(error.to_string()))?

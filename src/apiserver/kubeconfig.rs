@@ -1,4 +1,4 @@
-//! Kubeconfig files, as far as they say how an API server is reached (Kubernetes' API `client.config.k8s.io/v1`).
+//! Reads the connection settings of a kubeconfig file (Kubernetes API `client.config.k8s.io/v1`).
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -15,7 +15,7 @@ use crate::disk::{self, DocumentKind};
 pub enum KubeconfigError {
     #[error("{} cannot be read", .path.display())]
     Read { path: PathBuf, source: io::Error },
-    // The reader's own words would show the lines around the mistake, and a key may stand there.
+    // Only the line number: the parser's message quotes nearby lines, which may contain a key.
     #[error("it is not a kubeconfig (line {line})")]
     Faulty { line: u64 },
     #[error("it names no {what}{}", if .name.is_empty() { String::new() } else { format!(" {:?}", .name) })]
@@ -26,24 +26,24 @@ pub enum KubeconfigError {
     Unsupported(&'static str),
 }
 
-/// How an API server is reached.
+/// Connection settings for an API server.
 #[derive(Clone, Debug)]
 pub struct ApiAccess {
     /// `https://198.51.100.10:6443`
     pub server: String,
-    /// The name that the server's certificate must have, where it is not the one in `server` (`tls-server-name`).
+    /// The name to verify the server certificate against, if it differs from the host in `server` (`tls-server-name`).
     pub server_name: Option<String>,
     /// PEM of the CA that signed the server's certificate.
     pub ca_pem: String,
-    /// The proxy that other programs use on the way to it. `kk` itself asks the server.
+    /// The proxy that other clients use to reach the server. `kk` itself connects directly.
     pub proxy: Option<String>,
     pub login: ApiLogin,
 }
 
-/// Who asks.
+/// Client credentials.
 #[derive(Clone, Debug)]
 pub enum ApiLogin {
-    /// PEM of the certificate, with those between it and the CA, and of its key.
+    /// PEM of the client certificate with its intermediates, and PEM of its key.
     Certificate {
         chain_pem: String,
         key_pem: SecretString,
@@ -54,7 +54,7 @@ pub enum ApiLogin {
 #[derive(Deserialize)]
 #[serde(rename_all = "kebab-case")]
 struct Kubeconfig {
-    // Empty lists and texts are written as null too.
+    // Empty lists and strings may be written as null.
     clusters: Option<Vec<NamedCluster>>,
     users: Option<Vec<NamedUser>>,
     contexts: Option<Vec<NamedContext>>,
@@ -111,7 +111,7 @@ struct KubeconfigContext {
 }
 
 impl ApiAccess {
-    /// What a kubeconfig's current context says. Files that it names are relative to it.
+    /// Reads the current context of a kubeconfig. Paths in it are relative to the kubeconfig.
     pub fn read(path: &Path) -> Result<Self, KubeconfigError> {
         let folder = path.parent().unwrap_or(Path::new(""));
         Self::parse(&text(path)?, folder)
@@ -125,7 +125,7 @@ impl ApiAccess {
         let contexts = config.contexts.unwrap_or_default();
         let named = config.current_context.unwrap_or_default();
         let current = match named.as_str() {
-            // One context needs no choice.
+            // Without `current-context`, use the only context.
             "" if contexts.len() == 1 => contexts.first(),
             "" => return Err(absent("current-context", "")),
             name => contexts.iter().find(|one| one.name == name),

@@ -1,4 +1,4 @@
-//! Kubernetes' own API, read over HTTPS with a kubeconfig: which nodes a cluster has, and which images run on it.
+//! Reads the Kubernetes API over HTTPS with a kubeconfig, to list a cluster's nodes and running images.
 
 mod client;
 mod kubeconfig;

@@ -1,4 +1,4 @@
-//! A server whose certificate has another name than the address by which it is reached.
+//! TLS verification for a server whose certificate name differs from its address.
 
 use std::sync::Arc;
 
@@ -7,7 +7,7 @@ use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, Server
 use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
 use rustls::{DigitallySignedStruct, Error, RootCertStore, SignatureScheme};
 
-/// Checks a certificate as ever, chain, times and signatures, but for this name in place of the one in the address.
+/// Verifies the chain, validity period and signatures as usual, but against this name instead of the host in the URL.
 #[derive(Debug)]
 pub struct NamedServer {
     name: ServerName<'static>,
@@ -15,7 +15,7 @@ pub struct NamedServer {
 }
 
 impl NamedServer {
-    /// Trusts these roots alone. The error says what is wrong with the name.
+    /// Trusts only `roots`. Fails if the name is invalid.
     pub fn new(name: &str, roots: RootCertStore) -> Result<Self, String> {
         let name = ServerName::try_from(name.to_owned()).map_err(|error| error.to_string())?;
         let provider = Arc::new(rustls::crypto::ring::default_provider());

@@ -1,4 +1,4 @@
-//! The few fields of Kubernetes' objects that are read (Kubernetes' API reference, `core/v1`).
+//! The subset of Kubernetes object fields that `kk` reads (Kubernetes API reference, `core/v1`).
 
 use std::collections::BTreeMap;
 
@@ -13,15 +13,15 @@ pub struct ListPage<T> {
     pub items: Vec<T>,
 }
 
-/// What stands above a list.
+/// `metadata` of a list.
 #[derive(Debug, Default, Deserialize)]
 pub struct ListMetadata {
-    /// Asks for the next page; empty on the last one.
+    /// The token for the next page; empty on the last page.
     #[serde(rename = "continue", default)]
     pub continue_token: String,
 }
 
-/// What every object has.
+/// `metadata` of an object.
 #[derive(Debug, Default, Deserialize)]
 #[serde(default)]
 pub struct ObjectMetadata {
@@ -30,14 +30,13 @@ pub struct ObjectMetadata {
     pub annotations: BTreeMap<String, String>,
 }
 
-/// An object, as far as it has a name.
+/// Any object, reduced to its metadata.
 #[derive(Debug, Deserialize)]
 pub struct NamedObject {
     #[serde(default)]
     pub metadata: ObjectMetadata,
 }
 
-/// A ConfigMap.
 #[derive(Debug, Deserialize)]
 pub struct ConfigMap {
     #[serde(default)]
@@ -46,7 +45,7 @@ pub struct ConfigMap {
     pub data: BTreeMap<String, String>,
 }
 
-/// A node, as far as it says what it is.
+/// A node, reduced to the fields that describe it.
 #[derive(Debug, Deserialize)]
 pub struct Node {
     #[serde(default)]
@@ -64,7 +63,6 @@ pub struct NodeSpec {
     pub taints: Vec<Taint>,
 }
 
-/// Keeps pods away from a node.
 #[derive(Debug, Default, Deserialize)]
 #[serde(default)]
 pub struct Taint {
@@ -80,7 +78,6 @@ pub struct NodeStatus {
     pub addresses: Vec<NodeAddress>,
 }
 
-/// An address of a node.
 #[derive(Debug, Default, Deserialize)]
 #[serde(default)]
 pub struct NodeAddress {
@@ -94,7 +91,7 @@ pub struct NodeAddress {
 #[derive(Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct NodeInfo {
-    /// As Go names it.
+    /// Uses Go's architecture names.
     pub architecture: String,
     /// `Debian GNU/Linux 12 (bookworm)`: PRETTY_NAME of os-release.
     pub os_image: String,
@@ -104,7 +101,7 @@ pub struct NodeInfo {
     pub container_runtime_version: String,
 }
 
-/// What makes pods, as far as it says which: a Deployment, a StatefulSet, a DaemonSet or a CronJob.
+/// A Deployment, StatefulSet, DaemonSet or CronJob, reduced to the fields that describe its pods.
 #[derive(Debug, Deserialize)]
 pub struct Workload {
     #[serde(default)]
@@ -118,19 +115,19 @@ pub struct Workload {
 struct WorkloadSpec {
     replicas: Option<u32>,
     template: Pod,
-    /// Of a CronJob.
+    /// CronJob only.
     job_template: Option<Box<Workload>>,
 }
 
 #[derive(Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 struct WorkloadStatus {
-    /// Of a DaemonSet: the nodes that it has a pod for.
+    /// DaemonSet only: the number of nodes that should run its pod.
     desired_number_scheduled: Option<u32>,
 }
 
 impl Workload {
-    /// The pod that it would start, where it has none now: it has no replicas or no nodes, or waits for its time.
+    /// Returns the pod template if the workload runs no pod now: it has no replicas or nodes, or waits for its schedule.
     pub fn sleeping(self) -> Option<Pod> {
         if let Some(job) = self.spec.job_template {
             return Some(job.spec.template);
@@ -140,7 +137,7 @@ impl Workload {
     }
 }
 
-/// A pod, as far as it names images.
+/// A pod, reduced to the fields needed to list its images.
 #[derive(Debug, Default, Deserialize)]
 pub struct Pod {
     #[serde(default)]
@@ -154,7 +151,7 @@ pub struct PodSpec {
     pub containers: Vec<Container>,
     pub init_containers: Vec<Container>,
     pub ephemeral_containers: Vec<Container>,
-    /// Labels of the nodes that it may run on.
+    /// Labels that a node must have to run the pod.
     pub node_selector: BTreeMap<String, String>,
 }
 
@@ -166,7 +163,7 @@ pub struct Container {
 }
 
 impl Pod {
-    /// The architecture of the nodes that it may run on; `None` where that does not matter to it.
+    /// Returns the node architecture that the pod selects, if any.
     pub fn arch(&self) -> Option<String> {
         let selector = &self.spec.node_selector;
         // The second is the older name of the same label.

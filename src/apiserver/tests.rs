@@ -1,4 +1,4 @@
-//! Against a server of our own that speaks TLS, wants a certificate of its CA, and gives its lists in pages.
+//! Tests against a local TLS server that requires a client certificate from its CA and paginates lists.
 
 use std::io::{Read, Write};
 use std::net::TcpListener;
@@ -39,7 +39,7 @@ impl Authority {
 
 type Answer = Box<dyn Fn(&str) -> (u16, String) + Send>;
 
-/// Answers requests until the process ends; gives the address and the paths that were asked for.
+/// Serves requests until the process exits. Returns the address and a log of the requested paths.
 fn serve(authority: &Authority, answer: Answer) -> (String, Arc<Mutex<Vec<String>>>) {
     let mut roots = RootCertStore::empty();
     roots.add(CertificateDer::from_pem_slice(authority.pem.as_bytes()).unwrap()).unwrap();
@@ -128,9 +128,9 @@ fn a_list_is_read_page_by_page_by_who_has_a_certificate() {
 fn who_is_not_trusted_is_not_talked_to() {
     let (authority, other) = (Authority::new(), Authority::new());
     let (server, log) = serve(&authority, Box::new(|_| (200, "{}".into())));
-    // The server's CA is another.
+    // Wrong CA for the server certificate.
     assert!(matches!(images(&access(&server, &other, &authority)), Err(ApiError::Unreachable { .. })));
-    // The user's CA is another.
+    // Wrong CA for the client certificate.
     assert!(matches!(images(&access(&server, &authority, &other)), Err(ApiError::Unreachable { .. })));
     assert!(log.lock().unwrap().is_empty());
 }
@@ -140,7 +140,7 @@ fn a_server_by_another_name_must_have_that_name() {
     let authority = Authority::new();
     let (server, _) = serve(&authority, Box::new(|_| (200, r#"{"items":[]}"#.into())));
     let mut access = access(&server, &authority, &authority);
-    // A name that the certificate does not have.
+    // A host name that is not in the certificate.
     access.server = server.replace("127.0.0.1", "localhost");
     assert_ne!(access.server, server);
     assert!(matches!(images(&access), Err(ApiError::Unreachable { .. })));
@@ -164,7 +164,7 @@ fn answers_that_are_no_lists_are_errors() {
     );
     assert!(matches!(answer(200, "<html>"), ApiError::Shape { .. }));
     assert!(matches!(answer(302, ""), ApiError::Refused { status: 302, .. }));
-    // A server that never comes to an end.
+    // A server that paginates forever.
     let endless = r#"{"metadata":{"continue":"x"},"items":[]}"#;
     assert!(matches!(answer(200, endless), ApiError::Endless { .. }));
 }

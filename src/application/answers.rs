@@ -1,4 +1,4 @@
-//! What a site answers to the settings of an application: one plain file, without secrets.
+//! A site's values for the settings of an application: one plain file without secrets.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -13,11 +13,11 @@ use super::kind::{ApplicationSpec, Setting, SettingType};
 use crate::language::{Language, message_in};
 use crate::yaml::{self, Diagnostics, ParsedFile, Problem, YamlPath};
 
-/// The answers that name the site's certificate and its key, for an application with HTTPS.
+/// The settings for the site's TLS certificate and key, for an application with HTTPS.
 pub const CERTIFICATE: [&str; 2] = ["tlsCertificate", "tlsKey"];
 
 impl ApplicationSpec {
-    /// The settings, and those for the site's certificate. These are optional, as a password is.
+    /// Returns the application's settings plus those for the site's certificate, which are optional, like passwords.
     pub fn site_settings(&self) -> Vec<Setting> {
         let questions = [
             "The site's certificate for HTTPS, with its chain, as PEM. Default: one from kk's CA",
@@ -52,19 +52,19 @@ pub struct FromFile {
     pub file: String,
 }
 
-/// A file of answers: setting → answer.
+/// An answers file: setting name → value.
 pub type GivenAnswers = BTreeMap<String, GivenAnswer>;
 
-/// The answers of a site, complete.
+/// The complete setting values of a site.
 #[derive(Clone, Debug, Default)]
 pub struct Answers {
     pub plain: BTreeMap<String, String>,
-    /// Secret answers; `None` where `kk` is to generate one.
+    /// Secret values; `None` if `kk` must generate the value.
     pub secret: BTreeMap<String, Option<SecretString>>,
 }
 
 impl Answers {
-    /// What texts of an application called `name` at the site are filled in with.
+    /// Returns the template values for the application installed as `name`.
     pub fn known(&self, name: &str) -> KnownSettings {
         let mut plain = self.plain.clone();
         plain.insert(NAME.to_owned(), name.to_owned());
@@ -72,13 +72,13 @@ impl Answers {
     }
 }
 
-/// Reads a file of answers.
+/// Reads an answers file.
 pub fn read(source: &ParsedFile, settings: &[Setting]) -> Result<GivenAnswers, Diagnostics> {
     let mistakes = |given: &GivenAnswers| given.iter().filter_map(|(name, one)| mistake(settings, name, one)).collect();
     source.check("Settings", mistakes, |_| Some("a second document; a settings file has one".into()))
 }
 
-/// What is wrong with an answer. Settings that the application has no more are passed over.
+/// Validates one value. Ignores settings that the application no longer has.
 fn mistake(settings: &[Setting], name: &str, given: &GivenAnswer) -> Option<Problem> {
     let setting = settings.iter().find(|setting| setting.name == name)?;
     let path = YamlPath::default().key(name);
@@ -87,7 +87,7 @@ fn mistake(settings: &[Setting], name: &str, given: &GivenAnswer) -> Option<Prob
         GivenAnswer::File(_) if setting.secret || setting.file => None,
         GivenAnswer::File(_) => wrong(format!("{name} is neither a secret nor a file: write the value itself")),
         GivenAnswer::Text(_) if setting.secret || setting.file => {
-            // The answer is not repeated: it may be the password.
+            // Do not print the value: it may be the password.
             let hint = format!("put it into a separate file, and write {name}: {{file: FILE}} here");
             let message = match setting.secret {
                 true => format!("{name} is a secret and must not be in this file"),
@@ -101,7 +101,7 @@ fn mistake(settings: &[Setting], name: &str, given: &GivenAnswer) -> Option<Prob
     }
 }
 
-/// Why a text is no answer to a setting.
+/// Returns why `text` is not a valid value for the setting, or `None` if it is valid.
 pub fn unfit(setting: &Setting, text: &str) -> Option<String> {
     if !setting.choices.is_empty() && !setting.choices.iter().any(|choice| choice == text) {
         return Some(format!("must be one of {}", setting.choices.join(", ")));
@@ -122,7 +122,7 @@ pub fn unfit(setting: &Setting, text: &str) -> Option<String> {
     }
 }
 
-/// The type of a setting: named, or that of its default.
+/// Returns the declared type of a setting, or else the type of its default.
 pub(super) fn kind(setting: &Setting) -> SettingType {
     setting.kind.unwrap_or(match &setting.default {
         Value::Bool(_) => SettingType::Boolean,
@@ -140,7 +140,7 @@ fn boolean(text: &str) -> Option<bool> {
     }
 }
 
-/// The default of a setting as a text; `None` where it must be answered.
+/// Returns the default of a setting as a string, or `None` if it has no default.
 pub fn default_of(setting: &Setting) -> Option<String> {
     match &setting.default {
         Value::Null => None,
@@ -149,17 +149,17 @@ pub fn default_of(setting: &Setting) -> Option<String> {
     }
 }
 
-/// Whether a site must answer before the application can be installed.
+/// Whether a site must set a value before the application can be installed.
 pub fn must_be_answered(setting: &Setting) -> bool {
     default_of(setting).is_none() && (setting.file || !setting.secret)
 }
 
-/// The settings that a site has yet to answer.
+/// Returns the required settings that have no value yet.
 pub fn unanswered<'a>(settings: &'a [Setting], given: &GivenAnswers) -> Vec<&'a Setting> {
     settings.iter().filter(|one| must_be_answered(one) && !given.contains_key(&one.name)).collect()
 }
 
-/// All answers: those that are given, and the defaults of the others. `open` reads a file that an answer names.
+/// Merges the given values with the defaults. `open` reads a file that a value refers to.
 pub fn complete<E>(
     settings: &[Setting],
     given: &GivenAnswers,
@@ -170,7 +170,7 @@ pub fn complete<E>(
         let name = setting.name.clone();
         let text = match given.get(&name) {
             Some(GivenAnswer::Text(text)) => Some(text.clone()),
-            // The line break that editors add at the end is no part of a password.
+            // The trailing newline that editors add is not part of a password.
             Some(GivenAnswer::File(from)) if setting.file => Some(open(&from.file)?),
             Some(GivenAnswer::File(from)) => Some(open(&from.file)?.trim_end_matches(['\r', '\n']).to_owned()),
             None => default_of(setting),
@@ -189,14 +189,14 @@ pub fn complete<E>(
     Ok(answers)
 }
 
-/// The question of a setting in the language that is spoken.
+/// Returns the prompt of a setting in the current language.
 pub fn question(setting: &Setting) -> &str {
     let chinese = Language::spoken() == Language::Chinese && !setting.ask_zh.is_empty();
     let text = if chinese { &setting.ask_zh } else { &setting.ask };
     if text.is_empty() { &setting.name } else { text }
 }
 
-/// Lines for a file of answers: each setting with its question above it. Settings without an answer are there as comments.
+/// Renders an answers file with each setting's prompt above it. Settings without a value are commented out.
 pub fn lines(settings: &[&Setting], given: &BTreeMap<String, String>) -> String {
     let mut text = String::new();
     for setting in settings {
@@ -218,7 +218,7 @@ pub fn lines(settings: &[&Setting], given: &BTreeMap<String, String>) -> String 
     text
 }
 
-/// A file of answers with this one in place of the old one. Comments and other answers stay.
+/// Replaces one value in the text of an answers file. Keeps comments and other values.
 pub fn replace(text: &str, setting: &Setting, answer: &str) -> String {
     let name = &setting.name;
     let new = match setting.secret || setting.file {
@@ -238,15 +238,15 @@ pub fn replace(text: &str, setting: &Setting, answer: &str) -> String {
     lines[..start].iter().map(line).chain([new]).chain(after.map(line)).collect()
 }
 
-/// A text as YAML has it, in quotation marks where it would be taken for something else. JSON's form is YAML's, too.
+/// Formats a YAML string, quoted if it would parse as another type. JSON quoting is valid YAML.
 fn scalar(text: &str) -> String {
     let plain = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-/@".contains(&byte));
     if plain && !text.starts_with(['-', '@']) { text.to_owned() } else { Value::from(text).to_string() }
 }
 
-/// Reads answers from a text; for tests and for what `kk` has written itself.
+/// Parses answers from a string. For tests and for files that `kk` wrote itself.
 pub fn parse(file: &str, text: &str, settings: &[Setting]) -> Result<GivenAnswers, Diagnostics> {
-    // A file of comments alone has no document.
+    // A file with only comments has no YAML document.
     match text.lines().all(|line| line.trim().is_empty() || line.trim_start().starts_with('#')) {
         true => Ok(GivenAnswers::new()),
         false => read(&yaml::parse(file, text.as_bytes())?, settings),

@@ -1,20 +1,20 @@
-//! Files and answers are text, so that settings can be filled in. A binary file, such as a keystore, travels as a marked text.
+//! Files and setting values are stored as text for templating. A binary file, such as a keystore, is base64 with a marker prefix.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
 
 use crate::disk;
 
-/// Base64 follows it. A file that has a NUL is binary, so no text begins like this.
+/// The prefix before the base64. A file that contains NUL counts as binary, so no text file starts with it.
 const MARK: &str = "\0base64:";
 
-/// The text of a file, or the marked form of a binary one.
+/// Returns the text of a file, or marked base64 for a binary file.
 pub fn text_of(bytes: Vec<u8>) -> String {
     let text = disk::decode(bytes.clone()).ok().filter(|text| !text.contains('\0'));
     text.unwrap_or_else(|| mark(&BASE64.encode(bytes)))
 }
 
-/// The marked form of bytes that are base64 already.
+/// Adds the marker prefix to base64 data.
 pub fn mark(base64: &str) -> String {
     format!("{MARK}{base64}")
 }

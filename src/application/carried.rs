@@ -1,4 +1,4 @@
-//! What a bundle carries of an Application: as a manifest, which `kk artifact export` packs like any other, and the file itself for the
+//! Converts an Application to bundle content: a manifest that `kk artifact export` packs like any other, plus the Application file for the
 //! site.
 
 use std::collections::BTreeSet;
@@ -12,15 +12,15 @@ use crate::manifest::{
 /// The directory of Applications and their files in a bundle, below `files/`.
 pub const PLACE: &str = "applications";
 
-/// The largest file of a vendor, in bytes: it goes into a Kubernetes object.
+/// Maximum size of a vendor's file in bytes. It must fit in a Kubernetes object.
 pub const LARGEST_FILE: u64 = 1 << 20;
 
-/// Where something of an application lies among the files of a bundle.
+/// Returns the path of an application's file among the files of a bundle.
 pub fn place(application: &str, file: &str) -> String {
     format!("{PLACE}/{application}/{file}")
 }
 
-/// The manifest of a bundle with this application. Its Helm may have no version yet.
+/// Returns the bundle manifest for this application. The Helm version may still be unset.
 pub fn carried(file: &ApplicationFile) -> ManifestFile {
     let (spec, name) = (&file.spec, &file.metadata.name);
     let texts = spec.texts().into_iter().map(|path| FileSource {
@@ -61,7 +61,7 @@ fn patched_images(service: &Service) -> Vec<String> {
 }
 
 impl ApplicationSpec {
-    /// All services and stores, also those that a site may leave out.
+    /// Returns all services and stores, including optional ones.
     pub fn parts(&self) -> impl Iterator<Item = (&String, &Service)> {
         self.stores.iter().chain(&self.services)
     }
@@ -75,7 +75,7 @@ impl ApplicationSpec {
             .collect()
     }
 
-    /// Every image, each once.
+    /// Returns all images without duplicates.
     fn all_images(&self) -> Vec<ManifestImage> {
         let own =
             self.own_images().into_iter().chain(Some(self.backup_image.clone()).filter(|image| !image.is_empty()));
@@ -89,7 +89,7 @@ impl ApplicationSpec {
         images
     }
 
-    /// Paths of the files beside the Application that it names.
+    /// Returns the paths of the local files that the Application refers to.
     pub fn texts(&self) -> BTreeSet<&str> {
         let files = self.parts().flat_map(|(_, one)| one.files.values());
         let values = self.charts.iter().map(|chart| &chart.values);
@@ -97,18 +97,16 @@ impl ApplicationSpec {
         texts.filter(|source| !source.is_empty() && super::fill::named(source).is_empty()).collect()
     }
 
-    /// As a bundle carries it: accounts of the vendor's registries stay on the connected side.
+    /// Returns the copy to put in a bundle. The vendor's registry credentials stay on the connected side.
     pub fn for_sites(&self) -> Self {
         Self { registry: Default::default(), signatures: None, ..self.clone() }
     }
 }
 
 impl ApplicationSpec {
-    /// The application with other names of its images, which `named` gives: for clusters whose nodes have no mirror that leads to the site's
-    /// registry.
+    /// Renames the images with `named`, for clusters whose nodes have no mirror for the site's registry.
     ///
-    /// # Errors
-    /// The image that has none.
+    /// Fails with the first image for which `named` returns `None`.
     pub fn with_images(mut self, named: impl Fn(&str) -> Option<String>) -> Result<Self, String> {
         let services = self.stores.values_mut().chain(self.services.values_mut());
         let services = services.flat_map(|one| one.patch.values_mut().flat_map(patch::images).chain([&mut one.image]));

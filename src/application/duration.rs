@@ -1,15 +1,15 @@
-//! Times as people write them in an Application: `90s`, `10m`, `2h`.
+//! Durations in an Application: `90s`, `10m`, `2h`.
 
 use std::time::Duration;
 
-/// How long a backup, a restore or a migration may take, unless the vendor names a time.
+/// Default timeout for a backup, restore or migration.
 pub const MIGRATION: Duration = Duration::from_secs(3600);
-/// The same for services to become ready.
+/// Default timeout for services to become ready.
 pub const START: Duration = Duration::from_secs(600);
-/// The same for the page of the check.
+/// Default timeout for the page that the check requests.
 pub const CHECK: Duration = Duration::from_secs(120);
 
-/// Reads one; `None` where the text is none.
+/// Parses a duration. Returns `None` if it is invalid.
 pub fn parse(text: &str) -> Option<Duration> {
     let (number, unit) = text.split_at(text.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(text.len()));
     let seconds = match unit {
@@ -22,7 +22,7 @@ pub fn parse(text: &str) -> Option<Duration> {
     (1..=7 * 24 * 3600).contains(&seconds).then(|| Duration::from_secs(seconds))
 }
 
-/// Reads a time; gives `default` where the text says nothing. What is no time was refused when the file was read.
+/// Parses a duration, or returns `default` if `text` is empty. Invalid durations were rejected when the file was read.
 pub fn or(text: &str, default: Duration) -> Duration {
     parse(text).unwrap_or(default)
 }

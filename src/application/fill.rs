@@ -1,29 +1,28 @@
-//! Texts of the vendor with places for answers: `https://{{ domain }}/`.
+//! Fills in the vendor's templates, such as `https://{{ domain }}/`, with setting values.
 
 use std::collections::BTreeMap;
 
-/// The name that stands for the Secret with all secret answers, in values of charts.
+/// Placeholder in chart values for the Secret with all secret settings.
 pub const SECRETS: &str = "secrets";
-/// The name that stands for the site's registry before the names of images, in values of charts: `hub.example/shop/`, or nothing where nodes
-/// have mirrors.
+/// Placeholder in chart values for the site's registry prefix, such as `hub.example/shop/`. Empty if the nodes have mirrors.
 pub const REGISTRY: &str = "registry";
-/// The name that stands for the Secret that pods pull images with, in values of charts.
+/// Placeholder in chart values for the image pull Secret.
 pub const PULL_SECRET: &str = "pullSecret";
-/// The name that stands for the application's own name at the site.
+/// Placeholder for the name of the application at the site.
 pub const NAME: &str = "application";
 
-/// A part of a text.
+/// A segment of a template.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum TextPart<'a> {
     Text(&'a str),
-    /// `{{ name }}`, with its text.
+    /// A `{{ name }}` placeholder and its source text.
     Place {
         name: &'a str,
         text: &'a str,
     },
 }
 
-/// What `{{ name }}` between braces is. Anything else between them belongs to another program.
+/// Splits a template at `{{ name }}` placeholders. Anything else in braces belongs to another tool and stays literal.
 fn parts(text: &str) -> Vec<TextPart<'_>> {
     let (mut parts, mut rest, mut from) = (Vec::new(), text, 0);
     while let Some(at) = rest[from..].find("{{").map(|at| at + from) {
@@ -42,14 +41,14 @@ fn parts(text: &str) -> Vec<TextPart<'_>> {
     parts
 }
 
-/// Whether a setting can be called so: its name is part of the name of an environment variable.
+/// Whether `text` is a valid setting name. The name becomes part of an environment variable name.
 pub fn is_name(text: &str) -> bool {
     let mut bytes = text.bytes();
     bytes.next().is_some_and(|first| first.is_ascii_alphabetic() || first == b'_')
         && bytes.all(|byte| byte.is_ascii_alphanumeric() || byte == b'_')
 }
 
-/// The settings that a text names.
+/// Returns the settings that a template refers to.
 pub fn named(text: &str) -> Vec<&str> {
     let names = parts(text).into_iter().filter_map(|part| match part {
         TextPart::Place { name, .. } => Some(name),
@@ -58,7 +57,7 @@ pub fn named(text: &str) -> Vec<&str> {
     names.collect()
 }
 
-/// What is known of the settings when texts are filled in. Names of secret answers are known, their values are not.
+/// The values available to templates. For secret settings, only the names are known.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct KnownSettings {
     pub plain: BTreeMap<String, String>,
@@ -69,22 +68,22 @@ pub struct KnownSettings {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FilledValue {
     Text(String),
-    /// A secret answer and nothing else.
+    /// Exactly one secret setting.
     Secret(String),
-    /// With `$(KK_name)` for secret answers, which Kubernetes replaces by the variables of that name.
+    /// Text with `$(KK_name)` for each secret setting, which Kubernetes expands from the variable of that name.
     WithSecrets {
         text: String,
         secrets: Vec<String>,
     },
 }
 
-/// The name of the variable that has a secret answer.
+/// Returns the name of the environment variable for a secret setting.
 pub fn variable(secret: &str) -> String {
     format!("KK_{secret}")
 }
 
 impl KnownSettings {
-    /// Adds the names that the values of charts can use.
+    /// Adds the placeholders that chart values can use.
     pub fn add_for_charts(&mut self, secrets: &str, registry: &str, pull_secret: &str) {
         self.plain.extend([(SECRETS.to_owned(), secrets.to_owned()), (REGISTRY.to_owned(), registry.to_owned())]);
         // Earlier releases allowed a setting of this name.
@@ -95,7 +94,7 @@ impl KnownSettings {
         self.secret.iter().any(|secret| secret == name)
     }
 
-    /// A text for a field that Kubernetes expands: `$(NAME)` is a variable there, and `$$` a dollar sign.
+    /// Fills in a field that Kubernetes expands, where `$(NAME)` is a variable and `$$` is a dollar sign.
     pub fn fill(&self, text: &str) -> FilledValue {
         let parts = parts(text);
         if let [TextPart::Place { name, .. }] = parts.as_slice()
@@ -122,12 +121,12 @@ impl KnownSettings {
         if secrets.is_empty() { FilledValue::Text(filled) } else { FilledValue::WithSecrets { text: filled, secrets } }
     }
 
-    /// A text for a field that nobody expands. Secret answers have no place there, and stay as they are written.
+    /// Fills in a field that Kubernetes does not expand. Placeholders of secret settings are left unchanged.
     pub fn plainly(&self, text: &str) -> String {
         self.with(text, |_| None)
     }
 
-    /// The text of a file, with the secret answers that `secret` knows.
+    /// Fills in the text of a file, including the secret values that `secret` returns.
     pub fn with(&self, text: &str, secret: impl Fn(&str) -> Option<String>) -> String {
         let filled = parts(text).into_iter().map(|part| match part {
             TextPart::Text(text) => text.to_owned(),
@@ -138,12 +137,12 @@ impl KnownSettings {
         filled.collect()
     }
 
-    /// A text without surrounding spaces, for a number, a name or a quantity.
+    /// Fills in and trims a number, name or quantity.
     pub fn word(&self, text: &str) -> String {
         self.plainly(text).trim().to_owned()
     }
 
-    /// Whether a text that says when something is installed says yes. An empty one does.
+    /// Evaluates a `when` condition. An empty condition is true.
     pub fn is_wanted(&self, when: &str) -> bool {
         !matches!(self.plainly(when).trim().to_ascii_lowercase().as_str(), "false" | "no" | "off" | "0")
             && (when.trim().is_empty() || !self.plainly(when).trim().is_empty())
@@ -173,7 +172,7 @@ mod tests {
         let url =
             FilledValue::WithSecrets { text: "pg://a:$(KK_password)@db".into(), secrets: vec!["password".into()] };
         assert_eq!(known.fill("pg://a:{{ password }}@db"), url);
-        // An answer is no variable of Kubernetes, whatever somebody writes.
+        // Kubernetes must never expand a setting value as a variable.
         assert_eq!(known.fill("{{ price }}$(POD)"), FilledValue::Text("5$$(HOME)$(POD)".into()));
     }
 

@@ -1,5 +1,5 @@
-//! The Application kind: what a vendor delivers to run on a cluster. Services, what keeps their data, how that data comes to a new
-//! version and back, and the questions that a site answers. Pure.
+//! The Application kind: a product that a vendor delivers to run on a cluster. It defines services, data stores, data migration and
+//! rollback, and site settings. Pure.
 
 pub(crate) mod answers;
 pub(crate) mod binary;

@@ -88,7 +88,7 @@ pub struct Panel {
 }
 
 impl Alert {
-    /// Its texts that are not empty, by the name of their annotation.
+    /// Returns the non-empty texts of the alert, keyed by annotation name.
     pub fn annotations(&self) -> impl Iterator<Item = (&'static str, &String)> {
         let all = [
             ("summary", &self.summary),
@@ -102,7 +102,7 @@ impl Alert {
     }
 }
 
-/// Why a query is invalid.
+/// Returns why a query is invalid, or `None` if it is valid.
 pub fn query_error(query: &str) -> Option<String> {
     use promql_parser::parser::value::ValueType;
     if query.len() > LONGEST_QUERY {
@@ -124,16 +124,16 @@ pub fn is_template(text: &str) -> bool {
     ACTIONS.as_ref().is_some_and(|actions| !actions.replace_all(text, "{}").contains("{{"))
 }
 
-/// The group that has the rules of an application.
+/// Returns the name of an application's rule group.
 pub fn group(name: &str) -> String {
     format!("application-{name}")
 }
 
-/// The files of an application for the cluster's monitoring. The name of each begins with that of the application and a dot.
+/// An application's files for cluster monitoring. Each file name starts with the application name and a dot.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MonitoringFiles {
     pub rules: BTreeMap<String, String>,
-    /// For the pages of VictoriaMetrics.
+    /// For the VictoriaMetrics UI.
     pub dashboards: BTreeMap<String, String>,
     pub grafana: BTreeMap<String, String>,
 }

@@ -1,4 +1,4 @@
-//! An Application with a site's answers: what a rollback needs, without the bundle.
+//! An Application with a site's setting values: everything that a rollback needs without the bundle.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,16 +8,16 @@ use super::answers::Answers;
 use super::fill::{KnownSettings, named};
 use super::{ApplicationSpec, Service, StoreBackup};
 
-/// What a version was installed from. It contains no secret.
+/// The inputs that a version was installed from. Contains no secrets.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct VersionRecord {
-    /// The vendor's name of the application, which may have another one at the site.
+    /// The vendor's name for the application. The name at the site may differ.
     pub product: String,
     pub application: ApplicationSpec,
     /// The values of the settings that are not secret.
     pub answers: BTreeMap<String, String>,
-    /// The Secret with the others.
+    /// The Secret with the values of the secret settings.
     pub secret: String,
     /// The Secret with the files that contain secret values; empty if there are none.
     #[serde(default, skip_serializing_if = "String::is_empty")]
@@ -28,13 +28,13 @@ pub struct VersionRecord {
     /// Pods with a `user` meet the Pod Security level `restricted`.
     #[serde(default)]
     pub restricted: bool,
-    /// The images that name a numeric user other than root. Their containers meet that level without a `user`.
+    /// The images that declare a numeric non-root user. Their containers meet `restricted` without a `user`.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub non_root: BTreeSet<String>,
 }
 
 impl VersionRecord {
-    /// What its texts are filled in with, where the application is called `name`.
+    /// Returns the template values for the application installed as `name`.
     pub fn known(&self, name: &str) -> KnownSettings {
         let secret = self.application.settings.iter().filter(|one| one.secret).map(|one| (one.name.clone(), None));
         Answers { plain: self.answers.clone(), secret: secret.collect() }.known(name)
@@ -50,7 +50,7 @@ impl VersionRecord {
 }
 
 impl ApplicationSpec {
-    /// The services and stores that a site wants.
+    /// Returns the services and stores that the site enables.
     pub fn wanted<'a>(&'a self, known: &'a KnownSettings) -> impl Iterator<Item = (&'a String, &'a Service)> {
         self.parts().filter(|(_, one)| known.is_wanted(&one.when))
     }

@@ -1,4 +1,4 @@
-//! An application for tests: a shop with a database, a migration, and parts that a site may leave out.
+//! An application for tests: a shop with a database, a migration and optional parts.
 
 use std::collections::BTreeMap;
 
@@ -8,7 +8,7 @@ use super::objects::{ApplicationObjects, ClusterFacts};
 use super::{ApplicationSpec, VersionRecord, read};
 use crate::yaml;
 
-/// A secret answer, which must be in no object.
+/// A secret value that must not appear in any object.
 pub const SECRET: &str = "hunter2";
 
 pub const TEXT: &str = r#"
@@ -71,7 +71,7 @@ pub fn sample() -> SampleApplication {
     of_file(TEXT, &[("domain", "shop.example")])
 }
 
-/// The file of an Application with these fields in its spec.
+/// Returns an Application file with this spec.
 pub fn text(spec: &str) -> String {
     format!(
         "{{apiVersion: kubekey.kubesphere.io/v1alpha2, kind: Application, metadata: {{name: shop}}, spec: {{version: 1.0.0, {spec}}}}}"

@@ -238,7 +238,7 @@ pub struct External {
     pub when: String,
 }
 
-/// What the address of an [`External`] leads to.
+/// The parsed address of an [`External`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ExternalTarget {
     Name(String),
@@ -308,7 +308,7 @@ impl Service {
 }
 
 impl PortEntry {
-    /// `None` if the short form is invalid.
+    /// Returns `None` if the short form is invalid.
     pub fn port(&self) -> Option<Port> {
         let mut port = match self {
             Self::Long(port) => port.clone(),
@@ -332,7 +332,7 @@ impl Protocol {
         *self == Self::Tcp
     }
 
-    /// As Kubernetes spells it.
+    /// Returns the name as Kubernetes spells it.
     pub fn name(self) -> &'static str {
         match self {
             Self::Tcp => "TCP",
@@ -367,7 +367,7 @@ impl Resources {
 }
 
 impl External {
-    /// `None` if the address is invalid. A host name cannot have another port: an alias in DNS maps none.
+    /// Returns `None` if the address is invalid. A host name cannot use a different port, because a DNS alias cannot map ports.
     pub fn target(&self, known: &KnownSettings) -> Option<ExternalTarget> {
         let text = known.word(&self.address).to_lowercase();
         let socket = |one: &str| one.parse().ok().or_else(|| Some(SocketAddr::new(one.parse().ok()?, self.port)));
@@ -376,7 +376,7 @@ impl External {
             let is_name = names::is_dns_name(name) && !names::is_loopback(name) && name.contains(char::is_alphabetic);
             return is_name.then(|| ExternalTarget::Name(name.to_owned()));
         };
-        // Kubernetes refuses these as endpoints.
+        // Kubernetes rejects certain addresses as endpoints.
         let is_usable = |socket: &SocketAddr| {
             let is_link_local = match socket.ip() {
                 IpAddr::V4(address) => address.is_link_local(),

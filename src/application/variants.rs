@@ -1,13 +1,13 @@
-//! The answers that an export tries, to find what any site could get. Pure.
+//! The combinations of setting values that an export tries, to cover what any site could get. Pure.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::answers::{default_of, kind};
 use super::{Setting, SettingType};
 
-/// With more combinations than this, each answer is tried alone.
+/// Above this number of combinations, each value is tried separately.
 pub const MOST: usize = 64;
-/// The answer to a text setting that has neither a default nor an example.
+/// The value for a text setting that has neither a default nor an example.
 pub const PLACEHOLDER: &str = "kk-example";
 
 pub type PlainAnswers = BTreeMap<String, String>;
@@ -17,7 +17,7 @@ pub fn given(setting: &Setting) -> Option<String> {
     default_of(setting).or_else(|| Some(setting.example.clone()).filter(|example| !example.is_empty()))
 }
 
-/// The answers to one setting that may change a result, the usual one first.
+/// Returns the values of a setting that may change the result, the usual value first.
 fn candidates(setting: &Setting) -> Vec<String> {
     let others: Vec<String> = match kind(setting) {
         _ if !setting.choices.is_empty() => setting.choices.clone(),
@@ -34,14 +34,14 @@ fn candidates(setting: &Setting) -> Vec<String> {
     all
 }
 
-/// Sets of answers, the defaults first.
+/// Sets of setting values, the defaults first.
 pub struct Variants {
     pub answers: Vec<PlainAnswers>,
-    /// Whether they are all combinations.
+    /// Whether the list covers all combinations.
     pub complete: bool,
 }
 
-/// The variants that differ in the settings with these names.
+/// Returns the variants that differ in the settings named in `used`.
 pub fn variants(settings: &[Setting], used: &BTreeSet<&str>) -> Variants {
     let plain = settings.iter().filter(|setting| !setting.secret);
     let candidates: Vec<(&String, Vec<String>)> = plain.map(|setting| (&setting.name, candidates(setting))).collect();

@@ -27,7 +27,7 @@ const FORMAT: u32 = 1;
 #[serde(rename_all = "camelCase")]
 pub struct Header {
     pub format: u32,
-    /// The application's name at the site, and the vendor's.
+    /// The application's name at the site. `product` is the vendor's name for it.
     pub name: String,
     pub product: String,
     pub bundle: Option<BundleId>,
@@ -43,7 +43,7 @@ impl Header {
     pub const FORMAT: u32 = FORMAT;
 }
 
-/// A secret that is serialized as it is, because it is encrypted afterwards.
+/// A secret that is serialized in plain text, because the output is encrypted afterwards.
 #[derive(Clone, Debug, Deserialize)]
 pub struct ExposedSecret(pub SecretString);
 
@@ -89,7 +89,7 @@ impl Write for Measuring {
     }
 }
 
-/// Writes a backup. What is written goes to the current part. All methods block.
+/// Writes a backup. Written data goes to the current part. All methods block.
 pub struct Writer {
     output: Option<StreamWriter<Measuring>>,
     chunk: Vec<u8>,
@@ -163,14 +163,14 @@ impl Write for Writer {
     }
 }
 
-/// Reads a backup. Reading yields the current part, and ends where that ends. All methods block.
+/// Reads a backup. Reads return the current part and reach EOF at its end. All methods block.
 pub struct Reader {
     input: StreamReader<Box<dyn Read + Send>>,
     /// The name of the current entry, its size, and how much of it is unread.
     name: String,
     size: u64,
     left: u64,
-    /// What the names of the current part's entries begin with.
+    /// The name prefix of the current part's entries.
     prefix: String,
 }
 
@@ -197,7 +197,7 @@ impl Reader {
         Ok((header, reader))
     }
 
-    /// Makes the part with this index the current one. The part before must have been read to its end.
+    /// Selects the part with this index. The previous part must have been read to its end.
     pub fn select(&mut self, part: usize) {
         self.prefix = format!("data/{part}/");
     }

@@ -9,7 +9,7 @@ use crate::disk::{self, FileAccess};
 
 /// A backup leaves this much disk space free, so that it cannot take down the host.
 const RESERVE: u64 = 256 << 20;
-/// Free space is checked, and written data is sent to the disk, after this many bytes.
+/// Bytes written between checks of free space and flushes to disk.
 const CHECK_EVERY: u64 = 64 << 20;
 
 /// A file that is written under a temporary name.
@@ -58,12 +58,12 @@ impl Upload for FileUpload {
 
 impl Drop for FileUpload {
     fn drop(&mut self) {
-        // After a commit there is no such file.
+        // After a commit, the file no longer exists.
         let _ = fs::remove_file(&self.part);
     }
 }
 
-/// Creates the directory, and deletes what killed backups have left in it.
+/// Creates the directory and deletes the leftovers of killed backups.
 pub fn prepare(directory: &Path) -> io::Result<()> {
     disk::make_folders(directory, FileAccess::Private)?;
     for entry in fs::read_dir(directory)? {

@@ -1,4 +1,4 @@
-//! Backups of applications outside the cluster: the encrypted file, and the places that store it.
+//! Application backups outside the cluster: the encrypted file and its destinations.
 
 pub mod archive;
 pub mod directory;
@@ -6,7 +6,7 @@ pub mod s3;
 
 use std::io::{self, Write};
 
-/// The end of a backup file's name, after its ID.
+/// The suffix of a backup file name, after the ID.
 pub const SUFFIX: &str = ".tar.age";
 
 /// A file that is being written. It gets its name only on commit, and is discarded if it is dropped before.
@@ -22,7 +22,7 @@ pub struct StoredBackup {
 }
 
 impl StoredBackup {
-    /// `None` for a file that `kk` did not name. Retention never deletes those.
+    /// Returns `None` for a file that `kk` did not name. Retention never deletes such files.
     pub fn of_file(name: &str, size: u64) -> Option<Self> {
         let id = name.strip_suffix(SUFFIX).filter(|id| taken(id).is_some())?;
         Some(Self { id: id.to_owned(), size })
@@ -35,7 +35,7 @@ pub fn new_id(now: time::OffsetDateTime, random: u16) -> String {
     format!("{}-{random:04x}", now.format(&format).unwrap_or_default())
 }
 
-/// The time in an ID, in seconds since 1970.
+/// Returns the time in an ID as Unix seconds.
 pub fn taken(id: &str) -> Option<i64> {
     let (time, random) = id.rsplit_once('-')?;
     let format = time::macros::format_description!("[year][month][day]-[hour][minute][second]");

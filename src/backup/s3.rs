@@ -1,4 +1,4 @@
-//! Backups in S3-compatible storage. All functions block, and must run on a thread for blocking work.
+//! Backups in S3-compatible storage. All functions block and must run on a blocking thread.
 
 use std::io::{self, Read, Write};
 use std::time::Duration;
@@ -18,11 +18,11 @@ use crate::printable;
 /// How long a signed URL is valid.
 const VALID: Duration = Duration::from_secs(3600);
 const PATIENCE: Duration = Duration::from_secs(120);
-/// The size of the first parts of an upload. S3 allows 10,000 parts, so they grow by this much after each thousand: 860 GiB in all.
+/// The initial part size of an upload. S3 allows 10,000 parts, so the size grows by this much every 1000 parts, for 860 GiB in total.
 const PART: usize = 16 << 20;
 /// The largest XML response that is read.
 const LARGEST_RESPONSE: usize = 4 << 20;
-/// A listing has 1000 objects a page.
+/// A listing has 1000 objects per page.
 const MOST_PAGES: usize = 100;
 
 /// The backups of one application in a bucket.
@@ -37,7 +37,7 @@ pub struct S3 {
 }
 
 impl S3 {
-    /// Connects nowhere yet. `ca`: PEM of a CA to trust besides the public ones.
+    /// Creates the client without connecting. `ca` is the PEM of a CA to trust in addition to the public ones.
     pub fn new(storage: &S3Storage, ca: Option<&str>, application: &str) -> io::Result<Self> {
         let endpoint = format!("{}/", storage.endpoint.trim_end_matches('/')).parse().map_err(io::Error::other)?;
         let region = if storage.region.is_empty() { "us-east-1".to_owned() } else { storage.region.clone() };
@@ -161,7 +161,7 @@ impl Read for Download {
 struct MultipartUpload {
     s3: S3,
     key: String,
-    /// Its ID, until it is committed.
+    /// The upload ID, until the upload is committed.
     upload: Option<String>,
     part: Vec<u8>,
     etags: Vec<String>,
@@ -202,7 +202,7 @@ impl Upload for MultipartUpload {
         let etags = self.etags.iter().map(String::as_str);
         let action = s3.bucket.complete_multipart_upload(Some(&s3.credentials), &self.key, upload, etags);
         s3.text(s3.send(s3.client.post(action.sign(VALID)).body(action.body()))?)?;
-        // That request can fail with status 200, so the object itself is asked for.
+        // The request that completes the upload can fail with status 200, so check the object itself.
         let head = s3.send(s3.client.head(s3.bucket.head_object(Some(&s3.credentials), &self.key).sign(VALID)))?;
         let stored = head.headers().get("content-length").and_then(|size| size.to_str().ok()?.parse().ok());
         if stored != Some(self.size) {

@@ -3,18 +3,18 @@
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-/// How the tar of a bundle is spelled. Chosen by the file's name when writing, told from its first bytes when reading.
+/// The encoding of a bundle's tar. Chosen by the file name when writing, and detected from the first bytes when reading.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ArchiveFormat {
     /// `.tar`: nothing is compressed.
     Tar,
-    /// `.tar.gz`, `.tgz`: one or more gzip members (RFC 1952) an entry.
+    /// `.tar.gz`, `.tgz`: one or more gzip members (RFC 1952) per entry.
     TarGz,
-    /// `.tar.zst`: one or more Zstandard frames (RFC 8878) an entry.
+    /// `.tar.zst`: one or more Zstandard frames (RFC 8878) per entry.
     TarZst,
 }
 
-/// A file name that does not say which format is wanted.
+/// A file name without a known extension.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{} has no known format: end its name with .tar, .tar.gz, .tgz or .tar.zst", path.display())]
 pub struct ArchiveFormatError {
@@ -28,7 +28,7 @@ impl ArchiveFormat {
     /// All formats, in the order in which messages list them.
     pub const ALL: [Self; 3] = [Self::Tar, Self::TarGz, Self::TarZst];
 
-    /// The format that a file name asks for.
+    /// Returns the format for the extension of a file name.
     pub fn of_name(path: &Path) -> Result<Self, ArchiveFormatError> {
         let name = path.file_name().map(|name| name.to_string_lossy().to_ascii_lowercase()).unwrap_or_default();
         let ends = |ending: &str| name.len() > ending.len() && name.ends_with(ending);
@@ -43,7 +43,7 @@ impl ArchiveFormat {
         }
     }
 
-    /// The format that a file's first bytes show, whatever its name.
+    /// Detects the format from the first bytes of a file, regardless of its name.
     pub fn of_start(start: &[u8]) -> Option<Self> {
         if start.starts_with(&[0x1f, 0x8b]) {
             Some(Self::TarGz)
@@ -56,7 +56,7 @@ impl ArchiveFormat {
         }
     }
 
-    /// The ending that a file of this format has.
+    /// Returns the file extension of this format.
     pub fn ending(self) -> &'static str {
         match self {
             Self::Tar => ".tar",

@@ -1,7 +1,7 @@
-//! Completes a `.tar` bundle in whose file much of the content lies at its place already, so that no byte is written twice.
+//! Completes a `.tar` bundle whose file already has much of the content at the final offsets, so that no byte is written twice.
 //!
-//! In a `.tar`, the place of every entry follows from the inventory: it is known before a large content arrives. The result is,
-//! byte for byte, what [`super::write()`] makes.
+//! In a `.tar`, the inventory determines the offset of every entry, so it is known before large content arrives. The result is
+//! byte-identical to the output of [`super::write()`].
 
 use std::collections::HashSet;
 use std::fs::File;
@@ -18,17 +18,17 @@ use super::write::{ContentSupply, InPlace, MAX_THREADS, MeasuredContent, WriteEr
 use crate::digest::Digest;
 use crate::event::{Event, Events};
 
-/// Where an entry is in a `.tar`.
+/// The position of an entry in a `.tar`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TarPlace {
     pub path: String,
-    /// Of the content's first byte.
+    /// Offset of the first content byte.
     pub offset: u64,
-    /// Bytes of the content.
+    /// Content size in bytes.
     pub size: u64,
 }
 
-/// Where every entry of this inventory will lie, in their order, and the bytes of the whole file.
+/// Returns the position of every entry of this inventory, in order, and the total file size.
 pub fn tar_places(inventory: &Inventory, signature: Option<&[u8]>) -> Result<(Vec<TarPlace>, u64), serde_json::Error> {
     let mut members = layout::front(&inventory.to_json()?, signature);
     members.extend(layout::body(inventory));
@@ -38,7 +38,7 @@ pub fn tar_places(inventory: &Inventory, signature: Option<&[u8]>) -> Result<(Ve
     Ok((places.collect(), size))
 }
 
-/// Offsets of the headers, and the bytes of the whole file.
+/// Returns the header offsets and the total file size.
 fn starts(members: &[Member]) -> (Vec<u64>, u64) {
     let mut at = 0u64;
     let starts = members.iter().map(|member| {
@@ -50,8 +50,8 @@ fn starts(members: &[Member]) -> (Vec<u64>, u64) {
     (starts, at.saturating_add(END.len() as u64))
 }
 
-/// Writes into this file what it lacks to be the bundle of this inventory. `output` names it in messages. `None` where a content
-/// lies elsewhere in the file than in such a bundle: then nothing is written.
+/// Writes the parts of the bundle that `file` is missing. `output` names the file in messages. Returns `None` and writes nothing if
+/// existing content is at the wrong offset.
 pub fn complete(
     file: &File,
     output: &Path,
@@ -72,7 +72,7 @@ pub fn complete(
     };
     let found: Vec<Option<InPlace>> = members.iter().map(of_file).collect();
     let is_right = |place: &Option<InPlace>, start: &u64| place.as_ref().is_some_and(|one| one.offset == start + BLOCK);
-    // A content that the bundle has twice is in the file once.
+    // Content that occurs twice in the bundle is in the file only once so far.
     let right: HashSet<Digest> = (members.iter().zip(&found).zip(&starts))
         .filter_map(|((member, place), start)| is_right(place, start).then_some(member.sha256))
         .collect();
@@ -129,7 +129,7 @@ impl Filler<'_> {
         self.file.write_all_at(bytes, at).map_err(|source| self.failed(source))
     }
 
-    /// Writes header and padding, and the content unless it is there. What an earlier run brought is read and checked.
+    /// Writes the header, the padding, and the content if it is missing. Reads and verifies content left by an earlier run.
     fn fill(
         &self,
         member: &Member,
@@ -176,7 +176,7 @@ mod tests {
     use super::*;
     use crate::event::silent;
 
-    /// Gives what a sample has, some of it from the file that is completed.
+    /// Supplies the content of a sample, partly from the file being completed.
     struct Supply<'a> {
         sample: &'a SampleBundle,
         places: HashMap<Digest, InPlace>,
@@ -196,7 +196,7 @@ mod tests {
     fn a_bundle_that_is_completed_has_the_same_bytes() {
         let mut sample = sample();
         sample.file("big", vec![7; 3_500_321]);
-        // The same content once more, which is in the file once.
+        // A duplicate, whose content is in the file only once.
         sample.file("copy", vec![7; 3_500_321]);
         sample.file("other", vec![8; 1_200_000]);
         sample.inventory.sort();

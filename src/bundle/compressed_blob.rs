@@ -1,8 +1,8 @@
-//! Content that was compressed while it arrived, in the very frames that it will have in a bundle.
+//! Content that is compressed as it arrives, into the same frames that it will have in the bundle.
 //!
-//! Where nothing but the bundle may take room on the disk, what is compressed in it cannot be there uncompressed first. So
-//! a file of frames is kept in its place: those of the entry's run but for the header, which is not known yet. Only the
-//! first chunk, which the header will be part of, is compressed a second time when the bundle is written.
+//! If the disk has space only for the bundle, compressed entries cannot be stored uncompressed first. Instead, a file keeps the frames of
+//! the entry's run without the tar header, which is not known yet. Only the first chunk, which will include the header, is compressed again
+//! when the bundle is written.
 
 use std::fs::File;
 use std::io::{self, BufReader, Read};
@@ -14,34 +14,34 @@ use super::frame::{self, CHUNK, Packer, Unpacker};
 use super::header::BLOCK;
 use crate::disk;
 
-/// Bytes of a run that one frame holds.
+/// Uncompressed bytes per frame.
 pub const RUN: u64 = CHUNK as u64;
 
-/// Content bytes of the first frame: its chunk begins with the header.
+/// Content bytes in the first frame, whose chunk starts with the tar header.
 const FIRST: usize = CHUNK - BLOCK as usize;
 
 /// Compresses content as it arrives.
 pub struct BlobCompressor {
     packer: Packer,
-    /// What the next frame will hold.
+    /// The input for the next frame.
     chunk: Vec<u8>,
     room: usize,
     size: u64,
 }
 
 impl BlobCompressor {
-    /// For the beginning of a content.
+    /// Starts at the beginning of the content.
     pub fn new(format: ArchiveFormat) -> io::Result<Self> {
         Self::after(format, 0)
     }
 
-    /// For what comes after the first `size` bytes, which whole frames hold already.
+    /// Resumes after the first `size` bytes, which are already in complete frames.
     pub fn after(format: ArchiveFormat, size: u64) -> io::Result<Self> {
         let room = if size == 0 { FIRST } else { CHUNK };
         Ok(Self { packer: Packer::new(format)?, chunk: Vec::new(), room, size })
     }
 
-    /// Takes in bytes, and hands on each frame that they fill.
+    /// Adds bytes, and calls `frame` for each completed frame.
     pub fn push(&mut self, mut bytes: &[u8], mut frame: impl FnMut(&[u8]) -> io::Result<()>) -> io::Result<()> {
         self.size += bytes.len() as u64;
         while !bytes.is_empty() {
@@ -58,7 +58,7 @@ impl BlobCompressor {
         Ok(())
     }
 
-    /// The last frame, with the padding of the entry; nothing where all bytes are in frames already.
+    /// Returns the last frame, including the entry's padding. Empty if all bytes are already in frames.
     pub fn finish(mut self) -> io::Result<Vec<u8>> {
         let padding = (BLOCK - self.size % BLOCK) % BLOCK;
         self.chunk.resize(self.chunk.len() + padding as usize, 0);
@@ -72,7 +72,7 @@ pub struct CompressedBlob {
     format: ArchiveFormat,
     unpacker: Unpacker,
     first: bool,
-    /// Bytes of the file that whole and true frames took.
+    /// File bytes taken by the complete, valid frames read so far.
     passed: u64,
 }
 
@@ -81,25 +81,25 @@ impl CompressedBlob {
         Self::of(disk::open(path)?, format)
     }
 
-    /// From where the file stands.
+    /// Reads from the current file position.
     pub fn of(file: File, format: ArchiveFormat) -> io::Result<Self> {
         let file = BufReader::with_capacity(256 << 10, file);
         Ok(Self { file, format, unpacker: Unpacker::new(format)?, first: true, passed: 0 })
     }
 
-    /// Where the frame ends that begins at this offset of such a file.
+    /// Returns the end offset of the frame that starts at `at`.
     pub fn end_of(file: &File, format: ArchiveFormat, at: u64) -> io::Result<u64> {
         let mut head = vec![0; frame::head_length(format) as usize];
         file.read_exact_at(&mut head, at)?;
         frame::frame_length(format, &head).map(|length| at + length).ok_or_else(damaged)
     }
 
-    /// Bytes of the file that the frames read so far take.
+    /// Returns the number of file bytes taken by the frames read so far.
     pub fn passed(&self) -> u64 {
         self.passed
     }
 
-    /// The next frame as it is there; `None` at the end. One that is cut or altered is an error.
+    /// Returns the next raw frame, or `None` at the end. Fails if the frame is truncated or corrupt.
     pub fn frame(&mut self) -> io::Result<Option<Vec<u8>>> {
         let mut frame = vec![0; frame::head_length(self.format) as usize];
         let mut filled = 0;
@@ -120,8 +120,7 @@ impl CompressedBlob {
         Ok(Some(frame))
     }
 
-    /// What a frame holds. Only the last of a content may hold less than its place asks for; `most` is the room that is
-    /// left, in bytes of content and padding, where that is known.
+    /// Decompresses a frame. Only the last frame may be short. `most` is the number of content and padding bytes left, if known.
     pub fn unpack(&mut self, frame: &[u8], most: Option<u64>) -> io::Result<Vec<u8>> {
         let room = if self.first { FIRST } else { CHUNK };
         let count = most.map_or(room, |most| usize::try_from(most).unwrap_or(usize::MAX).min(room));
@@ -131,7 +130,7 @@ impl CompressedBlob {
         if self.unpacker.unpack(body, &mut chunk) { Ok(chunk) } else { Err(damaged()) }
     }
 
-    /// The content, `size` bytes.
+    /// Returns a reader for the `size` bytes of content.
     pub fn content(self, size: u64) -> impl Read + Send {
         CompressedContent { frames: self, left: size, chunk: Vec::new(), from: 0 }
     }
@@ -139,7 +138,7 @@ impl CompressedBlob {
 
 struct CompressedContent {
     frames: CompressedBlob,
-    /// Bytes that were not read yet, but for those in the chunk.
+    /// Unread bytes, excluding those in `chunk`.
     left: u64,
     chunk: Vec<u8>,
     from: usize,

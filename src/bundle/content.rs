@@ -1,4 +1,4 @@
-//! Contents by their digests, wherever they are held: what a delta bundle leaves out and a site has.
+//! Content addressed by digest, wherever it is stored: the content that a delta bundle omits because the site has it.
 
 use std::collections::HashSet;
 use std::io::{self, Read};
@@ -10,7 +10,7 @@ use super::layout::{Member, MemberKind};
 use crate::digest::{Blake3, Digest};
 use crate::event::{Event, Events};
 
-/// What the bytes of one thing must be.
+/// The expected digests and size of some content.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ExpectedContent {
     pub sha256: Digest,
@@ -32,7 +32,7 @@ impl From<&Blob> for ExpectedContent {
 }
 
 impl Member {
-    /// What its bytes must be; `None` for what follows from the inventory.
+    /// Returns the expected content, or `None` for a member that is generated from the inventory.
     pub fn content(&self) -> Option<ExpectedContent> {
         let content = || ExpectedContent { sha256: self.sha256, blake3: self.blake3.clone(), size: self.size };
         (!matches!(self.kind, MemberKind::Derived(_))).then(content)
@@ -40,22 +40,22 @@ impl Member {
 }
 
 impl Inventory {
-    /// The digest of the inventory, made whole: the name of what a site has after a delivery, by delta or not.
+    /// Returns the digest of the full inventory. It identifies the state of a site after a delivery, with or without a delta.
     pub fn whole_digest(&self) -> Option<Digest> {
         self.whole().to_json().ok().map(|json| Digest::of(&json))
     }
 
-    /// Everything in the bundle or in its base, each digest once, in the inventory's order.
+    /// Returns all content of the bundle and its base, once per digest, in inventory order.
     pub fn contents(&self) -> Vec<ExpectedContent> {
         self.contents_where(|_| true)
     }
 
-    /// What stands in the bundle itself, each digest once.
+    /// Returns the content in the bundle itself, once per digest.
     pub fn present(&self) -> Vec<ExpectedContent> {
         self.contents_where(|absent| !absent)
     }
 
-    /// What a delta bundle leaves out, each digest once. What stands in it under another path is not left out.
+    /// Returns the content that a delta bundle omits, once per digest. Excludes content that is present under another path.
     pub fn absent(&self) -> Vec<ExpectedContent> {
         let present: HashSet<Digest> = self.present().into_iter().map(|content| content.sha256).collect();
         let mut absent = self.contents_where(|absent| absent);
@@ -63,12 +63,12 @@ impl Inventory {
         absent
     }
 
-    /// Indexes and manifests of images. A delta carries them, so that it says by itself what its images are made of.
+    /// Returns the digests of image indexes and manifests. A delta always includes them, so that it describes its images without the base.
     pub fn documents(&self) -> HashSet<Digest> {
         self.images.iter().flat_map(Image::documents).copied().collect()
     }
 
-    /// What the entry at this path must be, whether it is here or in the base.
+    /// Returns the expected content of the entry at this path, whether it is in this bundle or in the base.
     pub fn content(&self, path: &str) -> Option<ExpectedContent> {
         let entry = self.entries().find(|entry| entry.path == path).map(ExpectedContent::from);
         entry.or_else(|| {
@@ -85,12 +85,12 @@ impl Inventory {
     }
 }
 
-/// A place that holds contents by their digests: a site's store, or another bundle.
+/// A source of content by digest: a site's store, or another bundle.
 pub trait ContentHolder: Send + Sync {
-    /// The content's bytes from this one on; `None` where they are not held. They are not checked here.
+    /// Opens the content at offset `from`, without verifying it. Returns `None` if this source does not have it.
     fn open(&self, content: &ExpectedContent, from: u64) -> io::Result<Option<Box<dyn Read + Send>>>;
 
-    /// Whether it holds the content, every byte of it.
+    /// Whether this source has the complete content.
     fn holds(&self, content: &ExpectedContent) -> bool {
         match self.open(content, 0) {
             Ok(Some(reader)) => CheckedReader::new(reader, content.clone()).prove().is_ok(),
@@ -98,11 +98,11 @@ pub trait ContentHolder: Send + Sync {
         }
     }
 
-    /// What the place is called in messages.
+    /// Returns the name for messages.
     fn name(&self) -> String;
 }
 
-/// Which of these contents nobody holds. Asks on several threads, since holders may have to read.
+/// Returns the content that no holder has. Uses several threads, because holders may have to read it.
 pub(super) fn not_held(
     wanted: Vec<ExpectedContent>,
     holders: &[Arc<dyn ContentHolder>],
@@ -132,13 +132,12 @@ pub(super) fn not_held(
     lacking
 }
 
-/// A content that is checked while it is read: a wrong byte is an error of kind [`io::ErrorKind::InvalidData`], at the
-/// latest at its end.
+/// Verifies content while it is read. A wrong byte causes an [`io::ErrorKind::InvalidData`] error, at the latest at the end.
 pub struct CheckedReader<R> {
     reader: R,
     hasher: blake3::Hasher,
     expected: ExpectedContent,
-    /// Bytes that are still to come.
+    /// Remaining bytes.
     left: u64,
     done: bool,
 }
@@ -149,7 +148,7 @@ impl<R: Read> CheckedReader<R> {
         Self { reader, hasher: blake3::Hasher::new(), expected, left, done: false }
     }
 
-    /// Reads to the end.
+    /// Reads to the end to verify the content.
     pub fn prove(mut self) -> io::Result<()> {
         let mut buffer = vec![0u8; self.left.clamp(1, 1 << 20) as usize];
         while self.read(&mut buffer)? > 0 {}
@@ -192,7 +191,7 @@ impl<R: Read> Read for CheckedReader<R> {
         self.hasher.update(&buffer[..count]);
         self.left -= count as u64;
         if self.left == 0 {
-            // Checked with the last byte, for readers who know the size and ask no more.
+            // Verify with the last byte, because a caller that knows the size may never read to EOF.
             self.finish()?;
         }
         Ok(count)

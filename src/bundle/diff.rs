@@ -1,4 +1,4 @@
-//! What changed between two inventories: the news of a delivery, and what a site that has the old one would still need.
+//! Compares two inventories: what a delivery changes, and what a site with the old one still needs.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,40 +7,40 @@ use serde::Serialize;
 use super::inventory::Inventory;
 use crate::digest::Digest;
 
-/// What changed from an old inventory to a new one; each list is sorted by name.
+/// The changes from an old inventory to a new one. Each list is sorted by name.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct InventoryDiff {
-    /// By name and arch: `kubeadm amd64`; the states are versions.
+    /// Versions, by name and arch: `kubeadm amd64`.
     pub components: Vec<ContentChange>,
-    /// By reference; the states are digests.
+    /// Digests, by reference.
     pub images: Vec<ContentChange>,
-    /// By name; the states are versions.
+    /// Versions, by name.
     pub charts: Vec<ContentChange>,
-    /// By operating system and arch: `debian 12 amd64`; the states are digests.
+    /// Digests, by operating system and arch: `debian 12 amd64`.
     pub packages: Vec<ContentChange>,
-    /// By path; the states are digests.
+    /// Digests, by path.
     pub files: Vec<ContentChange>,
-    /// Bytes of content that only the new one has.
+    /// Bytes of content only in the new inventory.
     pub bytes_added: u64,
-    /// Bytes of content that only the old one has.
+    /// Bytes of content only in the old inventory.
     pub bytes_removed: u64,
-    /// Bytes of content that both have.
+    /// Bytes of content in both.
     pub bytes_kept: u64,
-    /// What a delta bundle of the new one would carry where the old one is the base.
+    /// The content of a delta bundle from the old inventory to the new one.
     pub delta: CarriedContent,
 }
 
-/// What a bundle carries besides its inventory and what follows from it.
+/// The content of a bundle, excluding the inventory and the files generated from it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct CarriedContent {
-    /// Blobs, components, charts, packages and files; a content under two paths counts twice.
+    /// Number of blobs, components, charts, packages and files. Content under two paths counts twice.
     pub entries: usize,
-    /// Their bytes, uncompressed.
+    /// Total uncompressed size.
     pub bytes: u64,
 }
 
-/// One thing that was added (no `old`), removed (no `new`) or changed.
+/// An item that was added (no `old`), removed (no `new`) or changed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ContentChange {
     pub name: String,
@@ -51,7 +51,7 @@ pub struct ContentChange {
 }
 
 impl InventoryDiff {
-    /// What changed from `old` to `new`.
+    /// Compares `old` with `new`.
     pub fn between(old: &Inventory, new: &Inventory) -> Self {
         let (old_content, new_content) = (content(old), content(new));
         let total = |digests: &BTreeMap<Digest, u64>, other: &BTreeMap<Digest, u64>, shared: bool| {
@@ -70,7 +70,7 @@ impl InventoryDiff {
         }
     }
 
-    /// Whether both hold the same.
+    /// Whether both inventories have the same content.
     pub fn is_empty(&self) -> bool {
         self.components.is_empty()
             && self.images.is_empty()
@@ -82,13 +82,13 @@ impl InventoryDiff {
     }
 }
 
-/// Sizes of everything that is carried, once for each digest.
+/// Returns the size of all content, by digest.
 fn content(inventory: &Inventory) -> BTreeMap<Digest, u64> {
     let blobs = inventory.blobs.iter().map(|blob| (blob.digest, blob.size));
     blobs.chain(inventory.entries().map(|entry| (entry.sha256, entry.size))).collect()
 }
 
-/// What of `new` a site that has the old content lacks.
+/// Returns the content of `new` that a site with the `old` content is missing.
 fn delta(old: &BTreeMap<Digest, u64>, new: &Inventory) -> CarriedContent {
     let blobs = new.blobs.iter().map(|blob| (blob.digest, blob.size));
     let entries = new.entries().map(|entry| (entry.sha256, entry.size));
@@ -99,12 +99,12 @@ fn delta(old: &BTreeMap<Digest, u64>, new: &Inventory) -> CarriedContent {
     })
 }
 
-/// Sizes come from outside.
+/// Saturates, because the sizes are untrusted.
 fn sum(sizes: impl Iterator<Item = u64>) -> u64 {
     sizes.fold(0, u64::saturating_add)
 }
 
-/// A name may have several states: a bundle for an upgrade holds several versions of kubeadm.
+/// A name may have several states: an upgrade bundle contains several versions of kubeadm.
 type States = BTreeMap<String, BTreeSet<String>>;
 
 fn states(pairs: impl Iterator<Item = (String, String)>) -> States {
@@ -124,7 +124,7 @@ fn components(inventory: &Inventory) -> States {
     )
 }
 
-/// The same version with another content is a change too; nothing else would show it.
+/// Includes the digest, so that different content under the same version shows as a change.
 fn version(version: &str, digest: &Digest) -> String {
     format!("{version} ({})", digest.hex().get(..12).unwrap_or_default())
 }

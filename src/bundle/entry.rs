@@ -1,4 +1,4 @@
-//! Reads one entry's content and proves it on the way.
+//! Reads the content of one entry and verifies it while reading.
 
 use std::io::{self, BufRead, Read};
 use std::sync::Arc;
@@ -14,8 +14,8 @@ use crate::digest::Digest;
 
 /// The uncompressed content of one entry.
 ///
-/// Header, framing, padding and digest are checked while it is read, so a file that changed after it was verified is an
-/// error of kind [`io::ErrorKind::InvalidData`] here, at the latest at the content's end.
+/// The header, framing, padding and digest are checked while reading. If the file changed after it was verified, reading fails with
+/// [`io::ErrorKind::InvalidData`], at the latest at the end of the content.
 pub struct EntryReader {
     stream: FrameStream,
     path: String,
@@ -27,9 +27,9 @@ pub struct EntryReader {
     blake3_taken: blake3::Hasher,
     sha256_taken: ring::digest::Context,
     stage: EntryStage,
-    /// Bytes of the content that are not consumed yet.
+    /// Content bytes not yet consumed.
     left: u64,
-    /// Bytes that were shown and hashed and are not consumed yet.
+    /// Bytes that were returned and hashed, but not yet consumed.
     shown: usize,
 }
 
@@ -40,7 +40,7 @@ enum EntryStage {
     Done,
 }
 
-/// Where an entry's frames are in the file.
+/// The position of an entry's frames in the file.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct EntryLocation {
     pub(super) start: u64,
@@ -72,19 +72,18 @@ impl EntryReader {
         })
     }
 
-    /// Bytes of memory that a reader of this entry holds, about: a piece of the file, and of a packed entry a chunk and the
-    /// frame that holds it.
+    /// Estimates the memory of a reader for this entry in bytes: a read buffer, plus a chunk and its frame if the entry is compressed.
     pub(super) fn memory(member: &Member, format: ArchiveFormat) -> u64 {
         let window = PIECE.min(member.length());
         if member.is_stored(format) { window } else { window + 2 * (CHUNK as u64).min(member.length()) }
     }
 
-    /// Bytes of the content.
+    /// Returns the content size in bytes.
     pub fn size(&self) -> u64 {
         self.size
     }
 
-    /// The content's bytes from this one on, without reading most of those before it.
+    /// Returns a reader that starts at offset `from`, skipping most of the earlier bytes without reading them.
     pub(super) fn part(mut self, from: u64) -> Result<PartReader, EntryFault> {
         self.check_header()?;
         let from = from.min(self.size);
@@ -92,7 +91,7 @@ impl EntryReader {
         Ok(PartReader { stream: self.stream, path: self.path, left: self.size - from })
     }
 
-    /// The next bytes of the content, none after its end; the same until they are consumed.
+    /// Returns the next content bytes, or an empty slice at the end. Returns the same bytes until they are consumed.
     pub(super) fn show(&mut self) -> Result<&[u8], EntryFault> {
         if self.stage == EntryStage::Header {
             self.check_header()?;
@@ -161,14 +160,14 @@ impl EntryReader {
     }
 }
 
-/// The end of an entry's content, from some byte on.
+/// Reads an entry's content from an offset to its end.
 ///
-/// A digest over the whole content proves nothing about a part of it: frames are checked as far as they are read, and what
-/// a bundle that has changed gives is for the reader of all parts to see.
+/// The content digest cannot verify a part, so only the frames that are read are checked. The caller that joins the parts must detect a
+/// changed bundle.
 pub struct PartReader {
     stream: FrameStream,
     path: String,
-    /// Bytes that are not read yet.
+    /// Remaining bytes.
     left: u64,
 }
 

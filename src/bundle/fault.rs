@@ -1,11 +1,11 @@
-//! What can be wrong with one entry of a bundle.
+//! Errors in a single entry of a bundle.
 
 use std::fmt;
 use std::io;
 
 use super::header::{self, TarHeader};
 
-/// Why an entry is not what the inventory says. Offsets are bytes from the start of the bundle's file.
+/// How an entry differs from the inventory. Offsets are in bytes from the start of the bundle file.
 #[derive(Debug, thiserror::Error)]
 pub enum EntryFault {
     #[error("reading at byte {offset} failed: {source}")]
@@ -17,7 +17,7 @@ pub enum EntryFault {
     #[error("its place holds {found}")]
     Header {
         found: String,
-        /// The path that stands there, where it can be read.
+        /// The path that was found, if it is readable.
         path: Option<String>,
     },
     #[error("its tar header has another owner, mode or time than kk writes")]
@@ -43,7 +43,7 @@ impl From<super::header::PathTooLong> for EntryFault {
 }
 
 impl EntryFault {
-    /// Another header than the one for `path` and `size` was found.
+    /// Returns the error for a header that differs from the one expected for `path` and `size`.
     pub(super) fn of_header(found: &TarHeader, path: &str, size: u64) -> Self {
         let is_meant = header::is_meant(found);
         let is_file = found[156] == b'0';
@@ -56,17 +56,17 @@ impl EntryFault {
     }
 }
 
-/// An entry that is not what it must be, and what in the bundle needs it.
+/// A damaged entry, and the items of the bundle that need it.
 #[derive(Debug)]
 pub struct BadObject {
     /// Path in the bundle, or "the end of the archive".
     pub path: String,
-    /// `image registry.k8s.io/pause:3.10.1`, `component kubeadm v1.34.2 amd64`; empty for what belongs to nothing.
+    /// `image registry.k8s.io/pause:3.10.1`, `component kubeadm v1.34.2 amd64`. Empty if no item needs the entry.
     pub belongs_to: Vec<String>,
     pub fault: EntryFault,
 }
 
-/// A blob may be shared by many images; this many are named.
+/// Maximum number of images to list for a shared blob.
 const NAMED: usize = 3;
 
 impl fmt::Display for BadObject {

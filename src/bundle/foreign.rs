@@ -1,4 +1,4 @@
-//! What a file is that is no bundle of `kk`, so that people are told which file they took.
+//! Identifies a file that is not a `kk` bundle, so that the error can say what it is.
 
 use std::fmt;
 use std::io::{self, Read};
@@ -11,29 +11,29 @@ use super::header::{self, BLOCK, TarHeader};
 use super::layout::INVENTORY;
 use crate::disk;
 
-/// As much of an archive is unpacked to see what is in it.
+/// Maximum number of bytes to unpack when inspecting an archive.
 const MOST: u64 = 64 << 20;
 
-/// So many of its entries are looked at.
+/// Maximum number of entries to inspect.
 const ENTRIES: usize = 64;
 
-/// What KubeKey's artifacts have at their top.
+/// Top-level names in KubeKey artifacts.
 const KUBEKEY: [&str; 10] =
     ["kubekey", "images", "kube", "repository", "helm", "cni", "etcd", "docker", "containerd", "registry"];
 
-/// A file of another kind.
+/// The type of a file that is not a bundle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ForeignFile {
-    /// What a portal sends in place of a download.
+    /// A page that a portal sent instead of the download.
     WebPage,
-    /// Compressed in a way that bundles are not; the program that undoes it.
+    /// A compression format that bundles do not use, with the command that decompresses it.
     Compressed(&'static str),
-    /// A bundle whose bytes another program compressed again.
+    /// A bundle that another tool compressed again.
     Recompressed(ArchiveFormat),
     /// The files of a bundle, packed again.
     Repacked,
     KubeKey,
-    /// Of `docker save` and its like.
+    /// The output of `docker save` or a similar tool.
     Images,
 }
 
@@ -51,7 +51,7 @@ impl fmt::Display for ForeignFile {
 }
 
 impl ForeignFile {
-    /// What to do about it.
+    /// Returns a hint for the user.
     pub fn hint(self) -> String {
         match self {
             Self::WebPage => "Download the file again; log in at the portal first.".into(),
@@ -67,7 +67,7 @@ impl ForeignFile {
     }
 }
 
-/// Looks into a file that is no bundle; `None` where nothing is known of it.
+/// Identifies a file that is not a bundle. Returns `None` if its type is unknown.
 pub(super) fn recognize(path: &Path) -> Option<ForeignFile> {
     let mut start = Vec::new();
     disk::open(path).ok()?.take(BLOCK).read_to_end(&mut start).ok()?;
@@ -91,7 +91,7 @@ pub(super) fn recognize(path: &Path) -> Option<ForeignFile> {
     };
     let mut first: TarHeader = [0; BLOCK as usize];
     unpacked().ok()?.read_exact(&mut first).ok()?;
-    // The very header that only kk writes, or the first bytes of a bundle that is compressed itself.
+    // Look for the exact header that only kk writes, or for the first bytes of a compressed bundle.
     let size = header::declared_size(&first).unwrap_or_default();
     let is_ours = header::header(INVENTORY, size, 0o644).is_ok_and(|ours| ours == first);
     if format != ArchiveFormat::Tar
@@ -102,7 +102,7 @@ pub(super) fn recognize(path: &Path) -> Option<ForeignFile> {
     of_paths(&paths(unpacked().ok()?))
 }
 
-/// The first paths of an archive, as far as it can be read.
+/// Returns the first paths of an archive, as far as it is readable.
 fn paths(archive: impl Read) -> Vec<String> {
     let mut archive = tar::Archive::new(archive);
     let Ok(entries) = archive.entries() else { return Vec::new() };

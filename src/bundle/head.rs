@@ -1,4 +1,4 @@
-//! Reads the first entries of a bundle, of which nothing is known yet: the inventory, its checksum, its signature.
+//! Reads the first entries of a bundle, before anything is known about it: the inventory, its checksum and its signature.
 
 use std::io::{self, Read};
 use std::sync::Arc;
@@ -10,13 +10,10 @@ use super::header::{self, BLOCK, TarHeader};
 use super::layout::{self, CHECKSUMS, INVENTORY, SIGNATURE};
 use super::medium::{Medium, Window};
 
-/// No inventory is larger than this many bytes.
+/// Maximum inventory size in bytes.
 pub const MAX_INVENTORY: u64 = 64 << 20;
 
-/// The bytes of an inventory that is in a file of its own.
-///
-/// # Errors
-/// It cannot be read, or is larger than any inventory.
+/// Reads a standalone inventory file. Fails if it is unreadable or larger than [`MAX_INVENTORY`].
 pub fn read_bounded(reader: impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     reader.take(MAX_INVENTORY + 1).read_to_end(&mut bytes)?;
@@ -26,25 +23,25 @@ pub fn read_bounded(reader: impl Read) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-/// No signature is larger than this many bytes.
+/// Maximum signature size in bytes.
 pub const MAX_SIGNATURE: u64 = 64 << 10;
 
-/// What follows the inventory, and where the other entries begin.
+/// The entries that follow the inventory, and the offset of the remaining entries.
 pub(super) struct AfterInventory {
     pub(super) signature: Option<Vec<u8>>,
-    /// Which of inventory and signature does not have the checksum that `bundle.sha256` says, if one has not.
+    /// The inventory or signature that does not match its checksum in `bundle.sha256`, if any.
     pub(super) damaged: Option<&'static str>,
-    /// Offset after the last of them.
+    /// Offset after these entries.
     pub(super) end: u64,
 }
 
 /// Why the first entries cannot be read.
 pub(super) enum FrontError {
-    /// It does not even begin like a bundle.
+    /// The file does not start like a bundle.
     NotABundle {
         found: String,
     },
-    /// An entry is larger than any such entry.
+    /// An entry exceeds its size limit.
     TooLarge {
         path: &'static str,
         size: u64,
@@ -56,14 +53,14 @@ pub(super) enum FrontError {
     },
 }
 
-/// Where reading has come to.
+/// The read position.
 struct Cursor {
     medium: Arc<dyn Medium>,
     format: ArchiveFormat,
     at: u64,
 }
 
-/// The bytes of the inventory alone, and the offset after them.
+/// Returns the bytes of the inventory and the offset after them.
 pub(super) fn inventory(medium: &Arc<dyn Medium>, format: ArchiveFormat) -> Result<(Vec<u8>, u64), FrontError> {
     let start = frame::start(format);
     let mut cursor = Cursor { medium: medium.clone(), format, at: start.len() as u64 };
@@ -78,7 +75,7 @@ pub(super) fn inventory(medium: &Arc<dyn Medium>, format: ArchiveFormat) -> Resu
     Ok((bytes, cursor.at))
 }
 
-/// The checksum and the signature that follow the inventory at offset `at`.
+/// Reads the checksum and signature that follow the inventory at offset `at`.
 pub(super) fn rest(
     medium: &Arc<dyn Medium>,
     format: ArchiveFormat,
@@ -100,7 +97,7 @@ pub(super) fn rest(
 }
 
 impl Cursor {
-    /// The tar header of the stored entry here, unchecked.
+    /// Reads the tar header of the stored entry at the cursor, without checking it.
     fn header(&self) -> Result<TarHeader, EntryFault> {
         let start = self.at + frame::tar_at(self.format);
         let mut window = Window::new(self.medium.clone(), start, start + BLOCK);
@@ -109,7 +106,7 @@ impl Cursor {
         Ok(header)
     }
 
-    /// The content of the stored entry here, which must be at this path and have at most `most` bytes.
+    /// Reads the stored entry at the cursor, which must have this path and at most `most` bytes.
     fn read(&mut self, path: &'static str, most: u64) -> Result<Vec<u8>, FrontError> {
         let damaged = |fault| FrontError::Damaged { path, fault };
         let found = self.header().map_err(damaged)?;

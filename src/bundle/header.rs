@@ -6,22 +6,22 @@ pub(super) const BLOCK: u64 = 512;
 /// Two blocks of zeros end an archive (POSIX pax, "ustar Interchange Format").
 pub(super) const END: [u8; 1024] = [0; 1024];
 
-/// 1980-01-01T00:00:00Z, the oldest time that every file system can hold; tar warns of times as old as 1970.
+/// 1980-01-01T00:00:00Z, the oldest time that every file system supports. tar warns about times as old as 1970.
 const MTIME: u64 = 315_532_800;
 
-/// The largest size that eleven octal digits hold; above it the size is written in base 256, as GNU tar and pax do.
+/// The largest size that fits in eleven octal digits. Larger sizes are written in base 256, as GNU tar and pax do.
 const OCTAL_MAX: u64 = 0o77777777777;
 
 pub(super) type TarHeader = [u8; BLOCK as usize];
 
-/// A path that a ustar header cannot hold: at most 100 bytes after a slash and 155 before it.
+/// A path that does not fit in a ustar header, which allows 155 bytes before a slash and 100 after it.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("the path {path} is too long for a tar header")]
 pub struct PathTooLong {
     pub path: String,
 }
 
-/// The only header that a regular file of this path, size (bytes) and mode has in a bundle.
+/// Returns the canonical header for a regular file with this path, size in bytes and mode.
 pub(super) fn header(path: &str, size: u64, mode: u32) -> Result<TarHeader, PathTooLong> {
     let (prefix, name) = split(path).ok_or_else(|| PathTooLong { path: path.to_owned() })?;
     let mut out = [0u8; BLOCK as usize];
@@ -46,7 +46,7 @@ pub(super) fn header(path: &str, size: u64, mode: u32) -> Result<TarHeader, Path
     Ok(out)
 }
 
-/// The size that a header declares, if it can be read.
+/// Returns the size field of a header, if it can be parsed.
 pub(super) fn declared_size(header: &TarHeader) -> Option<u64> {
     let field = &header[124..136];
     if field[0] == 0x80 {
@@ -60,7 +60,7 @@ pub(super) fn declared_size(header: &TarHeader) -> Option<u64> {
     u64::from_str_radix(digits, 8).ok()
 }
 
-/// What a header that was not expected says of itself, for a message. Never trusts it.
+/// Describes an unexpected, untrusted header for a message.
 pub(super) fn describe(header: &TarHeader) -> String {
     if header.iter().all(|byte| *byte == 0) {
         return "the end of the archive".into();
@@ -86,13 +86,13 @@ pub(super) fn describe(header: &TarHeader) -> String {
     }
 }
 
-/// Whether the header's checksum is right, so that what it says was meant.
+/// Whether the header checksum is valid, so that its fields are not random damage.
 pub(super) fn is_meant(header: &TarHeader) -> bool {
     let digits = String::from_utf8_lossy(&header[148..156]).trim_matches(['\0', ' ']).to_owned();
     u32::from_str_radix(&digits, 8).ok() == Some(checksum(header))
 }
 
-/// The path in a header that was not expected, cut to what fits a message.
+/// Returns the path in an unexpected header, truncated for a message.
 pub(super) fn found_path(header: &TarHeader) -> String {
     let text = |field: &[u8]| {
         let end = field.iter().position(|byte| *byte == 0).unwrap_or(field.len());
@@ -102,7 +102,7 @@ pub(super) fn found_path(header: &TarHeader) -> String {
     if prefix.is_empty() { name } else { format!("{prefix}/{name}") }
 }
 
-/// Prefix and name of a path; the prefix is empty where the path fits the name field.
+/// Splits a path into prefix and name. The prefix is empty if the path fits in the name field.
 fn split(path: &str) -> Option<(&str, &str)> {
     if path.len() <= 100 {
         return Some(("", path));
@@ -112,14 +112,14 @@ fn split(path: &str) -> Option<(&str, &str)> {
         .find(|(prefix, name)| prefix.len() <= 155 && name.len() <= 100 && !name.is_empty())
 }
 
-/// Zero-padded octal digits and a NUL, filling the field.
+/// Fills the field with zero-padded octal digits and a NUL.
 fn octal(field: &mut [u8], value: u64) {
     let width = field.len() - 1;
     let digits = format!("{value:0width$o}\0");
     field.copy_from_slice(digits.as_bytes());
 }
 
-/// The sum of all bytes, those of the checksum field taken as spaces.
+/// Sums all bytes, counting the checksum field as spaces.
 fn checksum(header: &TarHeader) -> u32 {
     let all: u32 = header.iter().map(|byte| u32::from(*byte)).sum();
     let own: u32 = header[148..156].iter().map(|byte| u32::from(*byte)).sum();

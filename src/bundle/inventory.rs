@@ -1,4 +1,4 @@
-//! `bundle.json`: the first entry of a bundle and the only authority on what is inside it.
+//! `bundle.json`: the first entry of a bundle and the single source of truth for its content.
 
 use serde::{Deserialize, Serialize};
 
@@ -6,10 +6,10 @@ use crate::digest::{Blake3, Digest};
 use crate::oci::image::few;
 pub use crate::oci::{Artifact, Image, ImagePlatform};
 
-/// The number of the bundle format that this `kk` writes.
+/// The bundle format version that this `kk` writes.
 pub const FORMAT: u32 = 1;
 
-/// A delta carries what has no more than so many bytes, wherever it is already: manifests, configs, notes.
+/// A delta always includes content up to this size in bytes, even if the site has it: manifests, configs, notes.
 pub const ALWAYS_CARRIED: u64 = 4096;
 
 /// The inventory: everything in the bundle, by digest.
@@ -22,11 +22,10 @@ pub struct Inventory {
     pub format: u32,
     /// `metadata.name` of the manifest.
     pub name: String,
-    /// Number of the delivery, rising, where the manifest counts them: a site that requires signatures refuses a lower
-    /// one than it has.
+    /// The increasing release number, if the manifest sets one. A site that requires signatures rejects a lower number than it has.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub release: Option<u64>,
-    /// Of a delta bundle: what it builds upon.
+    /// The base of a delta bundle.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub base: Option<Base>,
     /// Architectures as the Go toolchain names them: `amd64`, `arm64`.
@@ -44,24 +43,24 @@ pub struct Inventory {
     /// Packages of operating systems; sorted by path.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub packages: Vec<OsPackages>,
-    /// What the releases of Kubernetes in it ask for; sorted by version. Bundles of older exports have none.
+    /// The requirements of each Kubernetes release in the bundle; sorted by version. Empty in older bundles.
     #[serde(default, skip_serializing_if = "Vec::is_empty", deserialize_with = "few")]
     pub kubernetes: Vec<KubernetesNeeds>,
-    /// The manifest, the lock, and whatever else is carried as a plain file; sorted by path.
+    /// The manifest, the lock and other plain files; sorted by path.
     pub files: Vec<PlainFile>,
 }
 
-/// The bundle that a delta builds upon: what is marked absent is in that one.
+/// The base bundle of a delta. It contains the entries that the delta marks as absent.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Base {
     /// Name in the base's inventory.
     pub name: String,
-    /// Digest of the base's inventory, made whole: see [`Inventory::whole`].
+    /// Digest of the base's full inventory; see [`Inventory::whole`].
     pub digest: Digest,
 }
 
-/// Something with a version that is installed on hosts, for one architecture.
+/// Versioned software that is installed on hosts, for one architecture.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Component {
@@ -70,7 +69,7 @@ pub struct Component {
     /// With its `v`, as in the manifest.
     pub version: String,
     pub arch: String,
-    /// Where it came from, on the connected side.
+    /// The origin on the connected side.
     pub source: String,
     #[serde(flatten)]
     pub entry: Entry,
@@ -84,7 +83,7 @@ pub struct Chart {
     pub name: String,
     /// As in its Chart.yaml.
     pub version: String,
-    /// Where it came from, on the connected side.
+    /// The origin on the connected side.
     pub source: String,
     #[serde(flatten)]
     pub entry: Entry,
@@ -99,24 +98,24 @@ pub struct OsPackages {
     /// `VERSION_ID` of os-release.
     pub version: String,
     pub arch: String,
-    /// Where it came from, on the connected side.
+    /// The origin on the connected side.
     pub source: String,
     #[serde(flatten)]
     pub entry: Entry,
 }
 
-/// What a release of Kubernetes asks for. The connected side knows it from the catalog, and records it for the other one.
+/// The requirements of a Kubernetes release. The connected side takes them from the catalog and records them for the offline side.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct KubernetesNeeds {
-    /// As that of the component `kubeadm`: `v1.35.4`.
+    /// The version of the `kubeadm` component: `v1.35.4`.
     pub version: String,
     /// The images that its kubeadm pulls, by name and tag; sorted. They need not be in the bundle.
     #[serde(deserialize_with = "few")]
     pub images: Vec<String>,
 }
 
-/// A plain file that is carried along.
+/// A plain file in the bundle.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct PlainFile {
@@ -124,7 +123,7 @@ pub struct PlainFile {
     pub entry: Entry,
 }
 
-/// One member of the tar: its path and what its bytes must be (uncompressed).
+/// One member of the tar: its path, and the size and digest of its uncompressed content.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Entry {
@@ -153,19 +152,19 @@ pub struct Blob {
 }
 
 impl Blob {
-    /// Where the blob is in the bundle (OCI image layout, "Blobs").
+    /// Returns the path of the blob in the bundle (OCI image layout, "Blobs").
     pub fn path(&self) -> String {
         blob_path(&self.digest)
     }
 }
 
-/// Where a blob with this digest is in a bundle.
+/// Returns the path in a bundle of the blob with this digest.
 pub fn blob_path(digest: &Digest) -> String {
     format!("blobs/sha256/{}", digest.hex())
 }
 
 impl Inventory {
-    /// The inventory of a bundle with nothing in it yet.
+    /// Returns an empty inventory.
     pub fn empty(name: impl Into<String>, arches: Vec<String>) -> Self {
         Self {
             format: FORMAT,
@@ -183,7 +182,7 @@ impl Inventory {
         }
     }
 
-    /// Every entry that is found by its path: components, charts, packages and files.
+    /// Returns the entries that are addressed by path: components, charts, packages and files.
     pub fn entries(&self) -> impl Iterator<Item = &Entry> {
         let components = self.components.iter().map(|one| &one.entry);
         let charts = self.charts.iter().map(|one| &one.entry);
@@ -191,7 +190,7 @@ impl Inventory {
         components.chain(charts).chain(packages).chain(self.files.iter().map(|one| &one.entry))
     }
 
-    /// Every entry that is found by its path, to be changed.
+    /// Like [`Self::entries`], but mutable.
     pub fn entries_mut(&mut self) -> impl Iterator<Item = &mut Entry> {
         let components = self.components.iter_mut().map(|one| &mut one.entry);
         let charts = self.charts.iter_mut().map(|one| &mut one.entry);
@@ -199,10 +198,10 @@ impl Inventory {
         components.chain(charts).chain(packages).chain(self.files.iter_mut().map(|one| &mut one.entry))
     }
 
-    /// Makes it the inventory of a delta to `base`: marks as absent what `is_held` says that a site has, by digest and size.
+    /// Turns this into the inventory of a delta to `base`. Marks content as absent if `is_held` accepts its digest and size.
     ///
-    /// Small contents are carried all the same, and so are indexes and manifests of images: with them a delta says by itself what its
-    /// images are made of. Configs are blobs like layers to a registry, and left out like them.
+    /// Small content is always included. So are image indexes and manifests, so that a delta describes its images without the base. Configs
+    /// are omitted like layers, because a registry treats both as blobs.
     pub fn leave_out(&mut self, base: Base, is_held: impl Fn(&Digest, u64) -> bool) {
         let documents = self.documents();
         let is_absent = |digest: &Digest, size: u64| size > ALWAYS_CARRIED && is_held(digest, size);
@@ -215,8 +214,8 @@ impl Inventory {
         self.base = Some(base);
     }
 
-    /// The inventory of the bundle that holds everything: of a delta, without the base and the marks of absence. Two
-    /// bundles with the same whole inventory bring a site into the same state.
+    /// Returns the inventory of the full bundle: for a delta, without the base and the `absent` flags. Two bundles with the same full
+    /// inventory bring a site to the same state.
     pub fn whole(&self) -> Self {
         let mut whole = self.clone();
         whole.base = None;
@@ -225,12 +224,12 @@ impl Inventory {
         whole
     }
 
-    /// The component of this name for this architecture. Where there are several versions, the highest in list order.
+    /// Returns the component with this name and architecture. Of several versions, returns the last in list order.
     pub fn component(&self, name: &str, arch: &str) -> Option<&Component> {
         self.components.iter().rev().find(|component| component.name == name && component.arch == arch)
     }
 
-    /// The versions of a component, lowest first: hosts get the last, unless they ask for one by its version.
+    /// Returns the versions of a component, lowest first. Hosts get the last one unless they ask for a specific version.
     pub fn versions(&self, name: &str) -> Vec<&str> {
         let named = self.components.iter().filter(|component| component.name == name);
         let mut versions: Vec<&str> = named.map(|component| component.version.as_str()).collect();
@@ -238,24 +237,23 @@ impl Inventory {
         versions
     }
 
-    /// The component of exactly this version.
+    /// Returns the component with exactly this version.
     pub fn component_at(&self, name: &str, version: &str, arch: &str) -> Option<&Component> {
         self.components
             .iter()
             .find(|component| component.name == name && component.version == version && component.arch == arch)
     }
 
-    /// The image of this fully qualified reference.
+    /// Returns the image with this fully qualified reference.
     pub fn image(&self, reference: &str) -> Option<&Image> {
         self.images.iter().find(|image| image.reference == reference)
     }
 
-    /// What this release of Kubernetes asks for, where it is on record.
+    /// Returns the requirements of this Kubernetes release, if they are recorded.
     pub fn release_of(&self, kubernetes: &str) -> Option<&KubernetesNeeds> {
         self.kubernetes.iter().find(|release| release.version == kubernetes)
     }
 
-    /// The blob of this digest.
     pub fn blob(&self, digest: &Digest) -> Option<&Blob> {
         self.blobs.iter().find(|blob| blob.digest == *digest)
     }

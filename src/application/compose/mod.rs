@@ -11,18 +11,18 @@ use serde_json::{Map, Value};
 use super::{ApplicationSpec, Setting};
 use variables::{Piece, env_file, pieces, resolve};
 
-/// More services than any Compose file has.
+/// Maximum number of services; more than any real Compose file has.
 const MOST_SERVICES: usize = 500;
 
-/// What is at a path beside the Compose file.
+/// The content of a path next to the Compose file.
 pub enum Neighbor {
     File(String),
-    /// The paths of the files below it, relative to it.
+    /// The relative paths of the files in the directory.
     Directory(Vec<String>),
     Nothing,
 }
 
-/// Why a file is not converted at all.
+/// An error that prevents the whole conversion.
 #[derive(Debug, thiserror::Error)]
 pub enum ComposeError {
     #[error("invalid YAML: {0}")]
@@ -31,13 +31,13 @@ pub enum ComposeError {
     Services,
 }
 
-/// A key that is not in the Application as it was.
+/// A Compose key that was dropped or changed in the conversion.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Leftover {
     /// `services.web.cap_add`
     pub key: String,
     pub reason: String,
-    /// Whether the vendor has to do something; else it is only mentioned.
+    /// Whether the vendor must act on it. Otherwise it is informational.
     pub open: bool,
 }
 
@@ -54,14 +54,14 @@ pub fn is_compose(document: &Value) -> bool {
         && document["services"].as_object().is_some_and(|all| all.values().any(Value::is_object))
 }
 
-/// The image of each service that has one, or the variable that it needs.
+/// Returns the image of each service that has one, or the name of the unset variable that the image needs.
 pub fn images(document: &Value) -> Vec<(&str, Result<String, String>)> {
     let services = document["services"].as_object().into_iter().flatten();
     let image = |service: &Value| Some(resolve(&pieces(service["image"].as_str()?), &BTreeMap::new()));
     services.filter_map(|(name, service)| Some((name.as_str(), image(service)?))).collect()
 }
 
-/// A name that Kubernetes accepts for a Service.
+/// Converts a name to a valid Kubernetes Service name.
 pub fn dns_name(name: &str) -> String {
     let name = name.to_lowercase().replace(|letter: char| !letter.is_ascii_alphanumeric(), "-");
     let name = name.trim_start_matches(|first: char| !first.is_ascii_alphabetic()).chars().take(40).collect::<String>();
@@ -130,7 +130,7 @@ fn list(value: &Value) -> &[Value] {
     }
 }
 
-/// Whether the name of a variable says that it holds a password or a key.
+/// Whether a variable name suggests a password or a key.
 fn is_secret(name: &str) -> bool {
     let name = name.to_uppercase();
     let last = name.rsplit('_').next().unwrap_or_default();
@@ -154,7 +154,7 @@ impl Converter<'_> {
         self.leave(key, reason.into(), false);
     }
 
-    /// Adds a setting unless it exists, and returns its place in a text.
+    /// Adds a setting unless it exists, and returns its placeholder.
     fn setting(&mut self, setting: Setting) -> String {
         let place = format!("{{{{ {} }}}}", setting.name);
         if self.spec.settings.iter().all(|known| known.name != setting.name) {
@@ -163,7 +163,7 @@ impl Converter<'_> {
         place
     }
 
-    /// A value that cannot depend on a site, such as an image.
+    /// Resolves a value that cannot vary by site, such as an image.
     fn fixed(&mut self, key: &str, value: &Value) -> Option<String> {
         let resolved = resolve(&pieces(&scalar(value)?), &self.env);
         resolved
@@ -173,7 +173,7 @@ impl Converter<'_> {
             .ok()
     }
 
-    /// A text in which each variable is a setting.
+    /// Converts each variable in `text` to a setting placeholder.
     fn templated(&mut self, key: &str, text: &str) -> String {
         let (mut result, mut literal) = (String::new(), String::new());
         // Kubernetes reads `$$` as `$`, and `$(NAME)` as a variable.
@@ -184,7 +184,7 @@ impl Converter<'_> {
                 Piece::Unsupported(text) => self.open(key, format!("{text} is left out: settings have no conditions")),
                 Piece::Variable { name, .. } => {
                     let default = resolve(std::slice::from_ref(&piece), &self.env).ok();
-                    // An empty default says that the secret is optional, so none must be generated.
+                    // An empty default means that the secret is optional, so it must not be generated.
                     let secret = is_secret(name) && default.as_ref().is_none_or(|default| !default.is_empty());
                     if secret {
                         self.mention(name, "a secret setting: kk generates a password unless the site gives one");

@@ -8,7 +8,7 @@ use crate::application::{Data, Service, Setting};
 /// A directory with more files is not packed into a ConfigMap.
 const MOST_FILES: usize = 50;
 
-/// `SOURCE:TARGET[:MODE]`, or the same with keys. An anonymous volume has no source.
+/// `SOURCE:TARGET[:MODE]`, or the long syntax. An anonymous volume has no source.
 struct Mount {
     source: String,
     target: String,
@@ -108,7 +108,7 @@ impl Converter<'_> {
         }
     }
 
-    /// An item of `secrets` or `configs`.
+    /// Converts an item of `secrets` or `configs`.
     pub(super) fn granted(&mut self, key: &str, kind: &str, entry: &Value, service: &mut Service) {
         let Some(source) = scalar(entry.get("source").unwrap_or(entry)) else { return };
         let target = scalar(&entry["target"]).unwrap_or_else(|| source.clone());
@@ -127,7 +127,7 @@ impl Converter<'_> {
     }
 }
 
-/// Docker creates a directory where the source of a bind mount is missing. A name such as `app.conf` was meant to be a file.
+/// Docker creates a directory if the source of a bind mount is missing, but a name such as `app.conf` indicates a file.
 fn is_file_name(path: &str) -> bool {
     path.rsplit('/').next().is_some_and(|name| name.trim_start_matches('.').contains('.'))
 }

@@ -1,4 +1,4 @@
-//! The keys of one service of a Compose file.
+//! Converts one service of a Compose file.
 
 use serde_json::Value;
 
@@ -7,7 +7,7 @@ use super::{Converter, Neighbor, dns_name, is_secret, list, scalar};
 use crate::application::fill::named;
 use crate::application::{Port, PortEntry, Probe, ProbeEntry, Protocol, Service, Setting};
 
-/// Servers that keep data, by a word in the name of their image, with the port that they listen on.
+/// Stateful servers, identified by a word in the image name, and their ports.
 const STORES: [(&str, u16); 15] = [
     ("postgres", 5432),
     ("postgresql", 5432),
@@ -120,7 +120,7 @@ impl Converter<'_> {
         }
     }
 
-    /// A command, as a list or as one text.
+    /// Converts a command given as a list or as a string.
     fn words(&mut self, key: &str, value: &Value) -> Vec<String> {
         let words = match value.as_str() {
             Some(text) => shlex::split(text).unwrap_or_else(|| {
@@ -136,7 +136,7 @@ impl Converter<'_> {
         for file in list(files) {
             let Some(path) = self.fixed(key, file.get("path").unwrap_or(file)) else { continue };
             match (self.beside)(path.trim_start_matches("./")) {
-                // A site decides about all that is in `.env`.
+                // Every variable in `.env` becomes a site setting.
                 Neighbor::File(text) if path.trim_start_matches("./") == ".env" => {
                     env_file(&text).into_iter().for_each(|(name, _)| self.variable(key, name, None, service));
                 }
@@ -161,7 +161,7 @@ impl Converter<'_> {
         of_map.chain(of_list).for_each(|(name, value)| self.variable(key, name, value, service));
     }
 
-    /// Without a value, Compose passes on the variable of that name, if it is set.
+    /// If there is no value, Compose passes through the variable of that name, if it is set.
     fn variable(&mut self, key: &str, name: String, value: Option<String>, service: &mut Service) {
         let Some(value) = value.or_else(|| self.env.contains_key(&name).then(|| format!("${{{name}}}"))) else {
             return self.mention(key, format!("{name} has no value and is left out"));
@@ -173,7 +173,7 @@ impl Converter<'_> {
         service.env.insert(name, value);
     }
 
-    /// `[IP:][PUBLISHED:]TARGET[/PROTOCOL]`, or the same with keys.
+    /// Converts `[IP:][PUBLISHED:]TARGET[/PROTOCOL]`, or the long syntax.
     fn published(&mut self, key: &str, name: &str, entry: &Value, service: &mut Service) {
         let text = match entry.as_object() {
             Some(_) => {
@@ -188,7 +188,7 @@ impl Converter<'_> {
                 )
             }
             None => {
-                // The port of the host may be a variable without a value.
+                // The host port may be an unset variable.
                 let target = scalar(entry).and_then(|text| Some(text.rsplit_once("}:")?.1.to_owned()));
                 let target = target.filter(|target| PortEntry::Short(target.clone()).port().is_some());
                 let resolved = scalar(entry).and_then(|text| super::resolve(&super::pieces(&text), &self.env).ok());
@@ -212,7 +212,7 @@ impl Converter<'_> {
         add_port(service, Port { name: String::new(), ..port });
     }
 
-    /// In Compose, services reach any port of each other. Kubernetes must know each.
+    /// Compose services can reach each other on any port, but Kubernetes needs every port declared.
     fn inner_ports(&mut self, path: &str, name: &str, service: &mut Service) {
         let others = self.document["services"].as_object().into_iter().flatten().filter(|(other, _)| *other != name);
         let text: String = others.map(|(_, other)| format!("{}{}", other["environment"], other["command"])).collect();
@@ -277,7 +277,7 @@ impl Converter<'_> {
             "cpus" | "resources.limits.cpus" => resources.limits.get_or_insert_default().cpu = text,
             "mem_limit" | "resources.limits.memory" => resources.limits.get_or_insert_default().memory = memory(&text),
             "resources.reservations.cpus" => resources.cpu = text,
-            // Alone, `memory` would be the limit too.
+            // On its own, `memory` would also set the limit.
             "mem_reservation" | "resources.reservations.memory" => {
                 self.mention(key, "left out: write memory in resources")
             }

@@ -1,11 +1,11 @@
-//! The variables of a Compose file (Compose Specification, "Interpolation"), and files of them.
+//! Variables in a Compose file (Compose Specification, "Interpolation"), and env files.
 
 use std::collections::BTreeMap;
 
-/// Defaults within defaults, at most.
+/// Maximum nesting depth of defaults.
 const DEEPEST: usize = 8;
 
-/// A part of a text.
+/// A segment of an interpolated string.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Piece {
     Text(String),
@@ -26,7 +26,7 @@ fn name_length(text: &str) -> usize {
     if text.starts_with(|first: char| first.is_ascii_digit()) { 0 } else { end }
 }
 
-/// Where the brace closes that was opened before the text.
+/// Returns the position of the brace that closes one opened just before `text`.
 fn closing(text: &str) -> Option<usize> {
     let mut open = 1;
     text.find(|letter| {
@@ -64,10 +64,7 @@ fn braced(inside: &str, depth: usize) -> Piece {
     }
 }
 
-/// The text with the values of `.env` and the defaults.
-///
-/// # Errors
-/// The variable that has neither.
+/// Substitutes the values of `.env` and the defaults. Fails with the name of a variable that has neither.
 pub fn resolve(pieces: &[Piece], env: &BTreeMap<String, String>) -> Result<String, String> {
     let one = |piece: &Piece| match piece {
         Piece::Text(text) => Ok(text.clone()),
@@ -81,7 +78,7 @@ pub fn resolve(pieces: &[Piece], env: &BTreeMap<String, String>) -> Result<Strin
     pieces.iter().map(one).collect()
 }
 
-/// The values of `.env` or an `env_file`. One in single quotes is literal, and is returned with its `$` doubled.
+/// Parses `.env` or an `env_file`. A single-quoted value is literal, so it is returned with each `$` doubled.
 pub fn env_file(text: &str) -> Vec<(String, String)> {
     let entry = |line: &str| {
         let (name, value) = line.trim().trim_start_matches("export ").split_once('=')?;

@@ -9,13 +9,13 @@ use crate::application::fill::{FilledValue, KnownSettings, named};
 use crate::application::{Service, binary};
 use crate::digest::Digest;
 
-/// Where the content of a file is.
+/// The source of a mounted file's content.
 pub(super) enum Content {
     /// In the ConfigMap of the service, under a key.
     Plain { key: String, text: String },
-    /// It is this secret answer.
+    /// The value of this secret setting.
     Answer(String),
-    /// An item of the Secret that has the files with secret answers in them.
+    /// A key in the Secret of files that contain secret values.
     Hidden(String),
 }
 
@@ -52,12 +52,12 @@ impl ApplicationObjects<'_> {
     }
 }
 
-/// The item of the Secret with files that has this one.
+/// Returns the key of this file in the Secret of files.
 pub fn secret_item(source: &str) -> String {
     format!("file-{}", &Digest::of(source.as_bytes()).hex()[..16])
 }
 
-/// Whether a text has places for secret answers.
+/// Whether a template refers to a secret setting.
 pub fn has_secret(text: &str, known: &KnownSettings) -> bool {
     named(text).into_iter().any(|name| known.secret.iter().any(|secret| secret == name))
 }

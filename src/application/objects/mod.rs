@@ -1,4 +1,4 @@
-//! Kubernetes objects for the services and stores of an application. Pure: the same answers make the same objects.
+//! Generates the Kubernetes objects for the services and stores of an application. Pure: the same values give the same objects.
 
 mod files;
 mod network;
@@ -16,33 +16,33 @@ pub use network::{governing_service, node_service, tls_secret};
 
 /// Where a pod mounts a backup volume.
 pub const BACKUPS: &str = "/kk-backups";
-/// Label of everything that belongs to an application, with its name at the site.
+/// The label on every object of an application. Its value is the application's name at the site.
 pub const INSTANCE: &str = "app.kubernetes.io/instance";
 pub const COMPONENT: &str = "app.kubernetes.io/name";
 
-/// An application with the answers of a site.
+/// An application with the setting values of a site.
 #[derive(Clone, Copy, Debug)]
 pub struct ApplicationObjects<'a> {
-    /// The application's name at the site, and that of its namespace.
+    /// The application's name at the site, which is also its namespace.
     pub name: &'a str,
     pub record: &'a VersionRecord,
     pub known: &'a KnownSettings,
-    /// Texts of the vendor's files, by their paths beside the Application.
+    /// The contents of the vendor's files, by path relative to the Application.
     pub files: &'a BTreeMap<String, String>,
     pub cluster: &'a ClusterFacts,
 }
 
-/// What objects depend on in a cluster.
+/// The cluster properties that affect the generated objects.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ClusterFacts {
     /// Major and minor version of Kubernetes.
     pub kubernetes: (u64, u64),
-    /// The class of Ingress objects, where the cluster has no default one.
+    /// The class for Ingress objects, if the cluster has no default class.
     pub ingress_class: Option<String>,
 }
 
 impl ApplicationObjects<'_> {
-    /// What keeps data, inside the cluster or outside. A migration may need both.
+    /// Returns the objects for stores and external servers. A migration may need both.
     pub fn stores(&self) -> Vec<Value> {
         let mut objects = self.externals();
         for (name, store) in self.wanted(&self.record.application.stores) {
@@ -58,7 +58,7 @@ impl ApplicationObjects<'_> {
                     "metadata": {
                         "name": format!("{name}-backups"),
                         "labels": self.labels(name),
-                        // Helm leaves it when the application is removed.
+                        // Helm keeps this object when the application is removed.
                         "annotations": { "helm.sh/resource-policy": "keep" },
                     },
                     "spec": claim,
@@ -69,14 +69,14 @@ impl ApplicationObjects<'_> {
         objects
     }
 
-    /// The services that the site wants.
+    /// Returns the objects for the services that the site enables.
     pub fn services(&self) -> Vec<Value> {
         self.wanted(&self.record.application.services)
             .flat_map(|(name, service)| self.service(name, service, false))
             .collect()
     }
 
-    /// The Job that brings data to this version, under this name; with `back`, the one that brings it back.
+    /// Returns the Job named `job` that migrates data to this version, or rolls the migration back if `back` is set.
     pub fn migration(&self, migrate: &Migrate, job: &str, back: bool) -> Value {
         let service = Service {
             image: migrate.image.clone(),
@@ -96,7 +96,7 @@ impl ApplicationObjects<'_> {
             "apiVersion": "batch/v1",
             "kind": "Job",
             "metadata": { "name": job, "labels": self.labels("migrate") },
-            // A migration that fails half-way is looked at before it is tried again.
+            // No retries: a migration that fails halfway must be inspected first.
             "spec": { "backoffLimit": 0, "template": template },
         })
     }
@@ -165,7 +165,7 @@ impl ApplicationObjects<'_> {
                 ("apps/v1", spec)
             }
             _ => {
-                // A new pod is ready before an old one ends, unless it may need the node of the old one.
+                // Keep an old pod until its replacement is ready, unless the replacement may need the old pod's node.
                 let surge = u8::from(service.spread != Some(Spread::SeparateHosts));
                 let rolling = json!({ "maxUnavailable": 1 - surge, "maxSurge": surge });
                 let strategy = json!({ "type": "RollingUpdate", "rollingUpdate": rolling });
@@ -191,7 +191,7 @@ fn claim_spec(data: &Data, known: &KnownSettings) -> Value {
     spec
 }
 
-/// An object with the fields of another one.
+/// Adds the fields of `other` to `one`.
 fn with(mut one: Value, other: Value) -> Value {
     if let (Value::Object(one), Value::Object(other)) = (&mut one, other) {
         one.extend(other);

@@ -15,12 +15,12 @@ pub fn tls_secret(application: &str) -> String {
     format!("{application}-tls")
 }
 
-/// The Service below which the pods of a StatefulSet have their DNS names.
+/// Returns the name of the governing Service, under which the pods of a StatefulSet get their DNS names.
 pub fn governing_service(name: &str, service: &Service) -> String {
     if service.stable_names { format!("{name}-pods") } else { name.to_owned() }
 }
 
-/// A Service of type NodePort opens all its ports on the nodes. So where only some ports have a node port, these get a second Service.
+/// A NodePort Service opens all its ports on the nodes. So if only some ports have a node port, they get a second Service.
 pub fn node_service(name: &str, service: &Service, known: &KnownSettings) -> Option<String> {
     let ports = service.all_ports();
     let open = ports.iter().filter(|port| node_port(port, known).is_some()).count();
@@ -32,7 +32,7 @@ fn node_port(port: &Port, known: &KnownSettings) -> Option<u16> {
 }
 
 impl ApplicationObjects<'_> {
-    /// How others reach the ports of a service, from inside the cluster and from outside.
+    /// Returns the objects that expose the ports of a service inside and outside the cluster.
     pub(super) fn network(&self, name: &str, service: &Service) -> Vec<Value> {
         let ports = service.all_ports();
         let spec = |ports: &[Port], on_nodes: bool| {
@@ -104,7 +104,7 @@ impl ApplicationObjects<'_> {
                 }
                 Some(ExternalTarget::Addresses(sockets)) => {
                     objects.push(service(json!({ "type": "ClusterIP", "ports": ports })));
-                    // A slice has one port and one family, which cannot change.
+                    // An EndpointSlice has one port and one address family, which is immutable.
                     for (index, socket) in sockets.iter().enumerate() {
                         let family = if socket.is_ipv4() { "IPv4" } else { "IPv6" };
                         let fields = json!({
@@ -118,7 +118,7 @@ impl ApplicationObjects<'_> {
                         objects.push(slice);
                     }
                 }
-                // Refused before any object is used.
+                // An invalid address is rejected before any object is used.
                 None => {}
             }
         }

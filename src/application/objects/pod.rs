@@ -10,7 +10,7 @@ use crate::application::fill::{FilledValue, KnownSettings, variable};
 use crate::application::{Probe, Resources, Service, Spread, VersionRecord, duration};
 use crate::digest::Digest;
 
-/// How many seconds a terminating pod keeps answering, so that no request is sent to one that is gone.
+/// Seconds that a terminating pod keeps serving, so that no request goes to a pod that has stopped.
 const GOODBYE: u32 = 5;
 const HOSTNAME: &str = "kubernetes.io/hostname";
 
@@ -31,7 +31,7 @@ impl ApplicationObjects<'_> {
         }
         let mut spec = json!({
             "containers": [container],
-            // A program may take the variables of all Services of the namespace for its own settings.
+            // An application could mistake the Service link variables for its own settings.
             "enableServiceLinks": false,
             "automountServiceAccountToken": false,
         });
@@ -43,7 +43,7 @@ impl ApplicationObjects<'_> {
 
         let mut annotations = Map::new();
         if !contents.is_empty() {
-            // Pods read their files when they start, so changed files must replace them.
+            // Pods read their files at startup, so a changed file must trigger a rollout.
             annotations.insert("kk.dev/files".into(), json!(Digest::of(contents.as_bytes()).hex()[..16]));
         }
         if service.stable_names {
@@ -90,7 +90,7 @@ impl ApplicationObjects<'_> {
             container["readinessProbe"] = with(ready, json!({ "periodSeconds": 3, "timeoutSeconds": 3 }));
         }
         if let Some(alive) = self.probe(&service.alive.probe(), service).filter(|_| !service.alive.is_empty()) {
-            // A service that takes long to start is not restarted meanwhile.
+            // Do not restart a slow service while it is still starting.
             let tries = (duration::or(&record.application.within, duration::START).as_secs() / 3).max(200);
             let mut startup = with(alive.clone(), json!({ "periodSeconds": 3, "failureThreshold": tries }));
             if alive.get("exec").is_some() {
@@ -99,14 +99,14 @@ impl ApplicationObjects<'_> {
             container["startupProbe"] = startup;
             container["livenessProbe"] = with(alive, json!({ "periodSeconds": 10, "timeoutSeconds": 5 }));
         }
-        // The action came with Kubernetes 1.30.
+        // The `sleep` action needs Kubernetes 1.30.
         if !ports.is_empty() && self.cluster.kubernetes >= (1, 30) && service.schedule.is_empty() {
             container["lifecycle"] = json!({ "preStop": { "sleep": { "seconds": GOODBYE } } });
         }
         container
     }
 
-    /// `None` if it needs a TCP port and there is none.
+    /// Returns `None` if the probe needs a TCP port and the service has none.
     fn probe(&self, probe: &Probe, service: &Service) -> Option<Value> {
         if !probe.run.is_empty() {
             let command: Vec<String> = probe.run.iter().map(|word| self.known.plainly(word)).collect();
@@ -155,7 +155,7 @@ impl ApplicationObjects<'_> {
         all
     }
 
-    /// Sets the user, and what the Pod Security level `restricted` demands where that is not root.
+    /// Sets the user and, for a non-root user, the fields that the Pod Security level `restricted` requires.
     fn secure(&self, spec: &mut Value, service: &Service) {
         let non_root = json!({ "runAsNonRoot": true, "seccompProfile": { "type": "RuntimeDefault" } });
         // A binary with this file capability cannot be executed without it, and `restricted` allows it.
@@ -176,7 +176,7 @@ impl ApplicationObjects<'_> {
         }
     }
 
-    /// Chooses the nodes.
+    /// Sets the scheduling constraints.
     fn place(&self, spec: &mut Value, name: &str, service: &Service) {
         let selector = json!({ "matchLabels": self.labels(name) });
         match service.spread {
@@ -218,7 +218,7 @@ fn resources(resources: &Resources, known: &KnownSettings) -> Value {
     Value::Object(all)
 }
 
-/// Environment variables of a container, with those that others need before them: Kubernetes expands `$(NAME)` only for these.
+/// The environment variables of a container. Dependencies come first, because Kubernetes expands `$(NAME)` only for earlier variables.
 struct Variables<'a> {
     known: &'a KnownSettings,
     record: &'a VersionRecord,

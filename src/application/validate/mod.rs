@@ -1,4 +1,4 @@
-//! What an Application must obey beyond its schema. Pure: problems carry addresses in the file, not positions.
+//! Validates an Application beyond its schema. Pure: problems refer to YAML paths, not to positions in the file.
 
 mod service;
 mod values;
@@ -15,12 +15,12 @@ use crate::cluster::validate::{Problems, architecture, header};
 use crate::yaml::{Problem, YamlPath};
 pub use values::invalid_values;
 
-/// The longest name of an application, so that those of its releases and Jobs fit.
+/// Maximum length of an application name, so that the names of its releases and Jobs fit.
 const LONGEST: usize = 40;
 /// All applications share one ConfigMap of alerts, and one of dashboards.
 const MOST_QUERIES: usize = 200;
 
-/// Everything that is wrong with an Application.
+/// Returns all problems of an Application.
 pub fn validate(file: &ApplicationFile) -> Vec<Problem> {
     let (spec, all) = (&file.spec, YamlPath::of("spec"));
     let mut problems = Problems::default();
@@ -73,7 +73,7 @@ pub fn validate(file: &ApplicationFile) -> Vec<Problem> {
     problems.0
 }
 
-/// The name of an object that also becomes a name in DNS.
+/// Checks an object name that also becomes a DNS name.
 fn object_name(path: YamlPath, name: &str, longest: usize, problems: &mut Problems) {
     if name.contains('.') || !names::is_dns_name(name) || name.len() > longest {
         let hint = format!("lower-case letters, digits and \"-\", at most {longest} of them");
@@ -121,7 +121,7 @@ fn settings(spec: &ApplicationSpec, problems: &mut Problems) {
     }
 }
 
-/// Checks that a text names known settings alone; without secret ones where `plain`.
+/// Checks that a template refers only to known settings, and to no secret ones if `plain` is set.
 fn text(spec: &ApplicationSpec, path: &YamlPath, text: &str, plain: bool, problems: &mut Problems) {
     for name in fill::named(text) {
         let setting = spec.settings.iter().find(|setting| setting.name == name);
@@ -269,7 +269,7 @@ fn monitoring(spec: &ApplicationSpec, problems: &mut Problems) {
     }
 }
 
-/// The same as [`validate`], and the mistakes that bundles of earlier releases may contain.
+/// Like [`validate`], but also reports mistakes that bundles of earlier releases may contain.
 pub fn validate_new(file: &ApplicationFile) -> Vec<Problem> {
     let (spec, mut problems) = (&file.spec, Problems(validate(file)));
     let listed = spec.backups.iter().enumerate().map(|(index, one)| (YamlPath::of("spec.backups").index(index), one));
@@ -321,7 +321,7 @@ mod tests {
     use super::super::{read_for_export as read, sample};
     use crate::yaml;
 
-    /// What is said of the sample with this text in place of that one.
+    /// Returns the problems of the sample after replacing `text` with `other`.
     fn told(text: &str, other: &str) -> String {
         assert!(sample::TEXT.contains(text), "{text}");
         let source = yaml::parse("shop.yaml", sample::TEXT.replacen(text, other, 1).as_bytes()).unwrap();

@@ -1,4 +1,4 @@
-//! The checks of a service or a store that do not depend on a site's answers.
+//! The checks of a service or store that do not depend on a site's setting values.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,7 +9,7 @@ use crate::cluster::validate::Problems;
 use crate::quantity;
 use crate::yaml::{Problem, YamlPath};
 
-/// Kubernetes allows no longer name of a port in a pod.
+/// The Kubernetes limit for the length of a container port name.
 const LONGEST_PORT_NAME: usize = 15;
 
 pub(super) fn check(spec: &ApplicationSpec, path: &YamlPath, name: &str, service: &Service, problems: &mut Problems) {
@@ -55,7 +55,7 @@ pub(super) fn resources(spec: &ApplicationSpec, path: &YamlPath, resources: &Res
     limits.chain([&resources.cpu, &resources.memory]).for_each(|value| text(spec, path, value, true, problems));
 }
 
-/// Each port with its place in the file.
+/// Returns each port with its YAML path.
 pub(super) fn located_ports(path: &YamlPath, service: &Service) -> Vec<(YamlPath, Port)> {
     let single = service.all_ports().into_iter().take(usize::from(service.port.is_some()));
     let listed =
@@ -170,7 +170,7 @@ fn page(path: &YamlPath, page: &str, port: Option<u16>, problems: &mut Problems)
     }
 }
 
-/// A path of a page: answers have no place in it.
+/// Checks that a URL path contains no placeholders.
 pub(super) fn as_it_is(path: &YamlPath, value: &str, problems: &mut Problems) {
     if !fill::named(value).is_empty() {
         problems.add(path.clone(), format!("{path} is used unchanged: settings cannot be used there"));
@@ -198,7 +198,7 @@ fn patches(spec: &ApplicationSpec, path: &YamlPath, service: &Service, problems:
     }
 }
 
-/// Five fields, as cron has them, or a word such as `@daily`.
+/// Whether `text` has five cron fields or is a macro such as `@daily`.
 pub(super) fn is_schedule(text: &str) -> bool {
     let field = |field: &str| field.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"*,-/?".contains(&byte));
     text.starts_with('@') || (text.split_ascii_whitespace().count() == 5 && text.split_ascii_whitespace().all(field))

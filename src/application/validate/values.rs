@@ -1,4 +1,4 @@
-//! The checks of values with the answers filled in. An export runs them with defaults and examples, and a site with its own answers.
+//! Checks values after templates are filled in. An export uses defaults and examples; a site uses its own setting values.
 
 use std::collections::BTreeSet;
 
@@ -17,11 +17,11 @@ const LEAST_MEMORY: f64 = (4 << 20) as f64;
 struct Checker<'a> {
     known: &'a KnownSettings,
     problems: Problems,
-    /// Host names with their paths, and node ports with their protocols.
+    /// The host names with paths, and node ports with protocols, that are already in use.
     taken: BTreeSet<String>,
 }
 
-/// What Kubernetes or Prometheus would refuse. A value that needs an answer which is not known is skipped.
+/// Returns the values that Kubernetes or Prometheus would reject. Skips values that depend on an unknown setting.
 pub fn invalid_values(spec: &ApplicationSpec, known: &KnownSettings) -> Vec<Problem> {
     let (all, mut checker) = (YamlPath::of("spec"), Checker::new(known));
     spec.wanted(known).for_each(|(name, service)| checker.service(&path_of(spec, name), service));
@@ -48,7 +48,7 @@ pub fn invalid_values(spec: &ApplicationSpec, known: &KnownSettings) -> Vec<Prob
     checker.problems.0
 }
 
-/// The same for the services that these answers leave out. They may be alternatives, so each is checked alone.
+/// Checks the services that these settings disable. They may be alternatives, so each is checked separately.
 pub(super) fn of_unwanted(spec: &ApplicationSpec, known: &KnownSettings) -> Vec<Problem> {
     let check = |(name, service): (&String, &Service)| {
         let mut checker = Checker::new(known);
@@ -67,7 +67,7 @@ impl<'a> Checker<'a> {
         Self { known, problems: Problems::default(), taken: BTreeSet::new() }
     }
 
-    /// `None` if it is empty or not known.
+    /// Returns `None` if the value is empty or unknown.
     fn value(&self, text: &str) -> Option<String> {
         let is_known = named(text).into_iter().all(|name| self.known.plain.contains_key(name));
         Some(self.known.word(text)).filter(|value| is_known && !value.is_empty())

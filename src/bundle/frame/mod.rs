@@ -23,15 +23,15 @@ pub(super) use stream::FrameStream;
 
 use super::archive_format::ArchiveFormat;
 
-/// Notes of stored frames say 0, those of packed frames 1.
+/// The mode byte in a frame's note: 0 for stored, 1 for packed.
 const STORED: u8 = 0;
 const PACKED: u8 = 1;
 
-/// An empty zstd frame: a `.tar.zst` begins with it, since stock tools tell zstd by the magic number of a frame and
-/// not all know that of a skippable one.
+/// The empty zstd frame at the start of a `.tar.zst`. Standard tools detect zstd by a frame's magic number, and some do not know that of a
+/// skippable frame.
 const ZSTD_START: [u8; 9] = [0x28, 0xb5, 0x2f, 0xfd, 0x20, 0x00, 0x01, 0x00, 0x00];
 
-/// What a bundle of this format begins with, before its first entry.
+/// Returns the bytes before the first entry of a bundle in this format.
 pub(super) fn start(format: ArchiveFormat) -> &'static [u8] {
     match format {
         ArchiveFormat::Tar | ArchiveFormat::TarGz => &[],
@@ -42,7 +42,7 @@ pub(super) fn start(format: ArchiveFormat) -> &'static [u8] {
 /// The fixed part of a gzip member with an extra field: deflate, FEXTRA, no time, unknown system.
 const GZIP_START: [u8; 10] = [0x1f, 0x8b, 8, 4, 0, 0, 0, 0, 0, 255];
 
-/// A gzip member's header with our note in it.
+/// Returns a gzip member header that contains `note`.
 fn gzip_head(note: &[u8]) -> Vec<u8> {
     let length = note.len() as u16;
     let mut out = GZIP_START.to_vec();
@@ -53,7 +53,7 @@ fn gzip_head(note: &[u8]) -> Vec<u8> {
     out
 }
 
-/// A skippable zstd frame with our note in it.
+/// Returns a skippable zstd frame that contains `note`.
 fn zstd_note(note: &[u8]) -> Vec<u8> {
     let mut out = 0x184d_2a50_u32.to_le_bytes().to_vec();
     out.extend((note.len() as u32 + 2).to_le_bytes());
@@ -62,7 +62,7 @@ fn zstd_note(note: &[u8]) -> Vec<u8> {
     out
 }
 
-/// A note: mode, length of the frame, digest of its compressed bytes where it is packed.
+/// Encodes a note: the mode, the frame length and, for a packed frame, the digest of the compressed bytes.
 fn note(mode: u8, length: u64, digest: &[u8]) -> Vec<u8> {
     let mut out = vec![mode];
     out.extend(length.to_le_bytes());

@@ -1,5 +1,4 @@
-//! Packed runs: chunks of the run, each compressed into a frame of its own, so that all cores can work at one entry
-//! in bounded memory.
+//! Packed runs: each chunk is compressed into a separate frame, so that all cores can work on one entry with bounded memory.
 
 use std::io::{self, Error};
 
@@ -9,25 +8,25 @@ use libdeflater::{CompressionLvl, Compressor};
 use super::{PACKED, gzip_head, note, zstd_note};
 use crate::bundle::archive_format::ArchiveFormat;
 
-/// Bytes of run in one frame; the last frame of a run has the rest.
+/// Uncompressed bytes per frame. The last frame of a run has the remainder.
 pub(in crate::bundle) const CHUNK: usize = 1 << 20;
 
-/// Binaries at several times the speed of gzip's own default, 5 % larger.
+/// Compresses binaries several times faster than gzip's default level, with 5 % larger output.
 const GZIP_LEVEL: i32 = 1;
 
-/// Zstandard's own default.
+/// The Zstandard default.
 const ZSTD_LEVEL: i32 = 3;
 
-/// What compression may add to a chunk that does not compress.
+/// Maximum overhead for an incompressible chunk.
 const GROWTH: u64 = 64 << 10;
 
-/// Bytes of memory that hold any frame of one chunk, stored or packed, with what stands before it.
+/// Buffer size for any frame of one chunk, stored or packed, including its header.
 pub(in crate::bundle) const ROOM: usize = CHUNK + 2 * GROWTH as usize;
 
-/// Compresses chunks; one for each thread.
+/// Compresses chunks. Each thread has its own.
 ///
-/// libdeflate gives the same bytes on every CPU, as the same lock must give the same bundle everywhere; it wants a
-/// chunk as a whole, which is all that a frame needs.
+/// libdeflate gives the same output on every CPU, which matters because the same lock must give the same bundle everywhere. It needs the
+/// whole chunk in memory, which is enough for one frame.
 pub(in crate::bundle) enum Packer {
     Gzip(Compressor),
     Zstd(zstd::bulk::Compressor<'static>),
@@ -44,14 +43,14 @@ impl Packer {
         })
     }
 
-    /// The frame of one chunk, at most [`CHUNK`] bytes.
+    /// Compresses a chunk of at most [`CHUNK`] bytes into a frame.
     pub(in crate::bundle) fn pack(&mut self, chunk: &[u8]) -> io::Result<Vec<u8>> {
         let mut frame = Vec::with_capacity(ROOM);
         self.pack_into(chunk, &mut frame)?;
         Ok(frame)
     }
 
-    /// Compresses a chunk into the place of what a buffer held; [`ROOM`] is enough for it.
+    /// Compresses a chunk into `frame`, replacing its content. A capacity of [`ROOM`] is enough.
     pub(in crate::bundle) fn pack_into(&mut self, chunk: &[u8], frame: &mut Vec<u8>) -> io::Result<()> {
         let format = match self {
             Self::Gzip(_) => ArchiveFormat::TarGz,
@@ -79,7 +78,7 @@ impl Packer {
     }
 }
 
-/// Length of what stands before a packed frame's compressed bytes.
+/// Returns the length of a packed frame's header.
 pub(in crate::bundle) fn head_length(format: ArchiveFormat) -> u64 {
     match format {
         ArchiveFormat::Tar => 0,
@@ -88,7 +87,7 @@ pub(in crate::bundle) fn head_length(format: ArchiveFormat) -> u64 {
     }
 }
 
-/// What stands before these compressed bytes.
+/// Returns the frame header for these compressed bytes.
 pub(super) fn head(format: ArchiveFormat, body: &[u8]) -> Vec<u8> {
     let length = head_length(format) + body.len() as u64;
     let note = note(PACKED, length, blake3::hash(body).as_bytes());
@@ -99,7 +98,7 @@ pub(super) fn head(format: ArchiveFormat, body: &[u8]) -> Vec<u8> {
     }
 }
 
-/// The length of the packed frame that begins with these bytes, if such a frame does and its length can be true.
+/// Returns the length of the packed frame that starts with `head`, if the header is valid and the length is plausible.
 pub(in crate::bundle) fn frame_length(format: ArchiveFormat, head: &[u8]) -> Option<u64> {
     let at = head_length(format) as usize - 40;
     let bytes: [u8; 8] = head.get(at..at + 8)?.try_into().ok()?;
@@ -108,7 +107,7 @@ pub(in crate::bundle) fn frame_length(format: ArchiveFormat, head: &[u8]) -> Opt
     (length > least && length <= least + CHUNK as u64 + GROWTH).then_some(length)
 }
 
-/// Whether a whole packed frame has the length and the digest that its note says.
+/// Whether a complete packed frame matches the length and digest in its note.
 pub(in crate::bundle) fn is_true(format: ArchiveFormat, frame: &[u8]) -> bool {
     let Some((found, body)) = frame.split_at_checked(head_length(format) as usize) else { return false };
     head(format, body) == found
@@ -128,7 +127,7 @@ impl Unpacker {
         })
     }
 
-    /// Fills `out` exactly with what `body` decompresses to; false if it does not decompress to that many bytes.
+    /// Decompresses `body` into `out`. Returns false unless the output fills `out` exactly.
     pub(in crate::bundle) fn unpack(&mut self, body: &[u8], out: &mut [u8]) -> bool {
         match self {
             Self::Gzip(decompress) => {

@@ -1,21 +1,21 @@
-//! Stored runs: every framing byte follows from the run's length, so offsets are known without reading and a changed
-//! framing byte is seen by comparison.
+//! Stored (uncompressed) runs. The run length determines every framing byte, so offsets are known without reading and a comparison detects
+//! corrupt framing.
 
 use flate2::Crc;
 
 use super::{STORED, gzip_head, note, zstd_note};
 use crate::bundle::archive_format::ArchiveFormat;
 
-/// The most that one stored deflate block holds (RFC 1951 section 3.2.4).
+/// Maximum size of a stored deflate block (RFC 1951 section 3.2.4).
 const DEFLATE_BLOCK: u64 = 65535;
 
-/// The most that one zstd block holds, and the window that we declare (RFC 8878 section 3.1.1.2.4).
+/// Maximum size of a zstd block, and the declared window size (RFC 8878 section 3.1.1.2.4).
 const ZSTD_BLOCK: u64 = 128 << 10;
 
 /// Magic number; descriptor: content size in eight bytes, no checksum; window of 128 KiB.
 const ZSTD_FRAME: [u8; 6] = [0x28, 0xb5, 0x2f, 0xfd, 0xc0, 0x38];
 
-/// Bytes of run in one block.
+/// Returns the number of run bytes per block.
 pub(super) fn block(format: ArchiveFormat) -> u64 {
     match format {
         ArchiveFormat::Tar => u64::MAX,
@@ -24,7 +24,7 @@ pub(super) fn block(format: ArchiveFormat) -> u64 {
     }
 }
 
-/// What stands before each block of `length` bytes; `last` is set for a frame's last block.
+/// Returns the header of a block of `length` bytes. `last` marks the last block of a frame.
 pub(super) fn block_head(format: ArchiveFormat, length: u64, last: bool) -> Vec<u8> {
     match format {
         ArchiveFormat::Tar => Vec::new(),
@@ -39,7 +39,7 @@ pub(super) fn block_head(format: ArchiveFormat, length: u64, last: bool) -> Vec<
     }
 }
 
-/// What stands before the first block of a frame that holds a run of `length` bytes.
+/// Returns the frame header for a run of `length` bytes.
 pub(super) fn head(format: ArchiveFormat, length: u64) -> Vec<u8> {
     let note = || note(STORED, stored_length(format, length), &[]);
     match format {
@@ -54,7 +54,7 @@ pub(super) fn head(format: ArchiveFormat, length: u64) -> Vec<u8> {
     }
 }
 
-/// What stands after the last block.
+/// Returns the trailer after the last block.
 pub(super) fn tail(format: ArchiveFormat, crc: &Crc, length: u64) -> Vec<u8> {
     match format {
         ArchiveFormat::Tar | ArchiveFormat::TarZst => Vec::new(),
@@ -66,7 +66,7 @@ pub(super) fn tail(format: ArchiveFormat, crc: &Crc, length: u64) -> Vec<u8> {
     }
 }
 
-/// Bytes in the file of a stored run of `length` bytes.
+/// Returns the size in the file of a stored run of `length` bytes.
 pub(in crate::bundle) fn stored_length(format: ArchiveFormat, length: u64) -> u64 {
     let (head, block_head, tail) = match format {
         ArchiveFormat::Tar => return length,
@@ -76,12 +76,12 @@ pub(in crate::bundle) fn stored_length(format: ArchiveFormat, length: u64) -> u6
     head + length.div_ceil(block(format)) * block_head + length + tail
 }
 
-/// Where in a stored frame the first byte of the run lies.
+/// Returns the offset of the run's first byte in a stored frame.
 pub(in crate::bundle) fn tar_at(format: ArchiveFormat) -> u64 {
     (head(format, 1).len() + block_head(format, 1, true).len()) as u64
 }
 
-/// Where in a stored frame the byte of the run at this offset lies.
+/// Converts an offset in the run to an offset in the stored frame.
 pub(in crate::bundle) fn stored_place(format: ArchiveFormat, run: u64) -> u64 {
     let (head, block_head) = match format {
         ArchiveFormat::Tar => return run,
@@ -91,12 +91,12 @@ pub(in crate::bundle) fn stored_place(format: ArchiveFormat, run: u64) -> u64 {
     head + (run / block(format) + 1) * block_head + run
 }
 
-/// How many bytes of the run lie together from this offset on, up to the next block.
+/// Returns the number of contiguous run bytes from this offset to the next block.
 pub(in crate::bundle) fn stored_rest(format: ArchiveFormat, run: u64) -> u64 {
     block(format) - run % block(format)
 }
 
-/// Writes a run as a stored frame, piece by piece.
+/// Writes a run incrementally as a stored frame.
 pub(in crate::bundle) struct StoredWriter {
     format: ArchiveFormat,
     length: u64,
@@ -106,14 +106,14 @@ pub(in crate::bundle) struct StoredWriter {
 }
 
 impl StoredWriter {
-    /// A frame for a run of `length` bytes, at least one.
+    /// Starts a frame for a run of `length` bytes. `length` must be at least 1.
     pub(in crate::bundle) fn new(format: ArchiveFormat, length: u64) -> Self {
         Self { format, length, remaining: length, in_block: 0, crc: Crc::new() }
     }
 
-    /// Adds the file's bytes for the run's next bytes.
+    /// Appends the next bytes of the run to `out`, with their framing.
     pub(in crate::bundle) fn push(&mut self, bytes: &[u8], out: &mut Vec<u8>) {
-        // More than the run has is the caller's error; it is dropped here and found by the caller's count.
+        // Excess bytes are a bug in the caller. They are dropped here, and the caller's byte count detects them.
         let mut rest = &bytes[..bytes.len().min(usize::try_from(self.remaining).unwrap_or(usize::MAX))];
         if self.remaining == self.length {
             out.extend(head(self.format, self.length));

@@ -1,4 +1,4 @@
-//! Reads a run of tar bytes back from its frames and checks every framing byte on the way.
+//! Reads a run of tar bytes from its frames and checks every framing byte.
 
 use std::sync::Arc;
 
@@ -9,7 +9,7 @@ use crate::bundle::archive_format::ArchiveFormat;
 use crate::bundle::fault::EntryFault;
 use crate::bundle::medium::{Medium, Window};
 
-/// A run, read forwards: [`FrameStream::fill`] shows bytes, [`FrameStream::consume`] passes over them.
+/// Reads a run sequentially: [`FrameStream::fill`] returns bytes and [`FrameStream::consume`] advances past them.
 pub(in crate::bundle) struct FrameStream {
     window: Window,
     format: ArchiveFormat,
@@ -24,7 +24,7 @@ enum StreamFormat {
 }
 
 impl FrameStream {
-    /// The run of `length` bytes whose frames lie from `start` to `end` of the medium.
+    /// Opens the run of `length` bytes whose frames span `start` to `end` in the medium.
     pub(in crate::bundle) fn new(
         medium: Arc<dyn Medium>,
         format: ArchiveFormat,
@@ -43,7 +43,7 @@ impl FrameStream {
         Ok(Self { window: Window::new(medium, start, end), format, length, remaining: length, form })
     }
 
-    /// The next bytes of the run, none at its end; the same until they are consumed.
+    /// Returns the next bytes of the run, or an empty slice at the end. Returns the same bytes until they are consumed.
     pub(in crate::bundle) fn fill(&mut self) -> Result<&[u8], EntryFault> {
         let Self { window, format, length, remaining, form } = self;
         match form {
@@ -79,7 +79,7 @@ impl FrameStream {
         }
     }
 
-    /// Passes over bytes that [`FrameStream::fill`] showed.
+    /// Advances past bytes that [`FrameStream::fill`] returned.
     pub(in crate::bundle) fn consume(&mut self, count: usize) {
         self.remaining -= (count as u64).min(self.remaining);
         match &mut self.form {
@@ -96,8 +96,7 @@ impl FrameStream {
         }
     }
 
-    /// Passes over bytes of the run, without reading those of whole blocks and frames. What is passed over is not checked,
-    /// and so the run's end can no longer be.
+    /// Skips bytes without reading whole blocks and frames. Skipped bytes are not checked, so the end of the run can no longer be verified.
     pub(in crate::bundle) fn skip(&mut self, count: u64) -> Result<(), EntryFault> {
         let mut left = count.min(self.remaining);
         while left > 0 {
@@ -113,7 +112,7 @@ impl FrameStream {
         Ok(())
     }
 
-    /// Passes over at most `most` bytes of which none need be read; 0 where some must be.
+    /// Skips at most `most` bytes without reading them. Returns 0 if a read is needed first.
     fn hop(&mut self, most: u64) -> Result<u64, EntryFault> {
         let Self { window, format, length, remaining, form } = self;
         match form {
@@ -123,7 +122,7 @@ impl FrameStream {
                 *in_block -= count;
                 Ok(count)
             }
-            // What stands before the first block is checked first.
+            // The frame header must be checked first.
             StreamFormat::Stored { .. } if *remaining == *length => Ok(0),
             StreamFormat::Stored { .. } => {
                 let block = stored::block(*format);
@@ -164,7 +163,7 @@ impl FrameStream {
         Ok(())
     }
 
-    /// Checks that the run ends here, and its last frame where the file's next begins.
+    /// Checks that the run ends here and that its last frame ends where the next frame in the file starts.
     pub(in crate::bundle) fn finish(&mut self) -> Result<(), EntryFault> {
         let more = !self.fill()?.is_empty();
         let offset = self.window.offset();
@@ -176,7 +175,7 @@ impl FrameStream {
     }
 }
 
-/// Reads the next frame and fills `chunk` with what it holds.
+/// Reads the next frame and decompresses it into `chunk`.
 fn next_chunk(
     window: &mut Window,
     format: ArchiveFormat,
