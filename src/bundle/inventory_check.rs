@@ -1,4 +1,4 @@
-//! Whether an inventory agrees with itself. It may come from a hostile bundle.
+//! Checks that an inventory is consistent. It may come from a malicious bundle.
 
 use std::cmp::Ordering;
 use std::collections::HashSet;
@@ -11,14 +11,14 @@ use super::names;
 use crate::digest::{Blake3, Digest};
 use crate::oci::Reference;
 
-/// No entry is larger than this many bytes (1 TiB).
+/// Maximum entry size in bytes (1 TiB).
 const MAX_SIZE: u64 = 1 << 40;
 
-/// Names that the layout itself uses.
+/// Names reserved by the bundle layout.
 const RESERVED: [&str; 5] = [INVENTORY, CHECKSUMS, SIGNATURE, "oci-layout", "index.json"];
 
 impl Inventory {
-    /// Puts all lists into the order that [`Inventory::check`] asks for.
+    /// Sorts all lists in the order that [`Inventory::check`] requires.
     pub fn sort(&mut self) {
         self.arches.sort();
         self.components.sort_by(component_order);
@@ -32,8 +32,7 @@ impl Inventory {
         self.files.sort_by(|one, other| one.entry.path.cmp(&other.entry.path));
     }
 
-    /// Whether every list is sorted and without repetition, every path legal and unique, and every blob that an image
-    /// needs is listed.
+    /// Checks that all lists are sorted without duplicates, all paths are valid and unique, and all blobs of every image are listed.
     pub fn check(&self) -> Result<(), InventoryError> {
         if self.format != FORMAT {
             return Err(InventoryError { faults: vec![InventoryFault::Format { found: self.format }] });
@@ -153,7 +152,7 @@ impl Inventory {
     }
 }
 
-/// By name, then version (semantic where both are), then arch, then path.
+/// Orders by name, then version (as semver if both parse), then arch, then path.
 fn component_order(one: &Component, other: &Component) -> Ordering {
     let version = |text: &str| semver::Version::parse(text.strip_prefix('v').unwrap_or(text)).ok();
     one.name
@@ -193,7 +192,7 @@ fn check_measure(path: &str, size: u64, blake3: &Blake3, faults: &mut Vec<Invent
     }
 }
 
-/// Why a path may not stand in an inventory, if that is so.
+/// Returns why a path is not allowed in an inventory, or `None` if it is allowed.
 pub fn path_trouble(path: &str) -> Option<&'static str> {
     if path.is_empty() {
         Some("it is empty")

@@ -1,14 +1,14 @@
-//! What can be wrong with an inventory.
+//! Inventory errors.
 
 use std::fmt;
 
 use super::inventory::FORMAT;
 use crate::digest::Digest;
 
-/// More entries than this are no bundle.
+/// Maximum number of entries in a bundle.
 pub const MAX_ENTRIES: usize = 200_000;
 
-/// What is wrong with an inventory.
+/// One error in an inventory.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum InventoryFault {
     #[error("format {found} is unknown to this kk, which reads format {FORMAT}")]
@@ -39,13 +39,13 @@ pub enum InventoryFault {
     ReleaseImage { version: String, image: String },
 }
 
-/// All that is wrong with an inventory.
+/// All errors in an inventory.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct InventoryError {
     pub faults: Vec<InventoryFault>,
 }
 
-/// A message lists this many faults.
+/// Maximum number of errors that a message lists.
 const SHOWN: usize = 10;
 
 impl fmt::Display for InventoryError {

@@ -1,10 +1,9 @@
-//! Which entries a bundle has, and in which order: a pure function of its inventory.
+//! The entries of a bundle and their order: a pure function of its inventory.
 //!
-//! `bundle.json`, `bundle.sha256` (which stock `sha256sum -c` checks), `bundle.sig` where the bundle is signed,
-//! `oci-layout`, `index.json`, `blobs/sha256/…` by digest, components by path, charts, packages of operating systems, other
-//! files by path. What a delta bundle marks as absent is left out. The first three are
-//! always stored, so that a bundle opens without decompression and the place of every other entry can be known before
-//! its content is.
+//! The order is `bundle.json`, `bundle.sha256` (for `sha256sum -c`), `bundle.sig` if the bundle is signed, `oci-layout`, `index.json`,
+//! `blobs/sha256/…` by digest, components by path, charts, OS packages, and other files by path. Entries that a delta bundle marks as
+//! absent are omitted. The first three are never compressed, so that a bundle opens without decompression and the offset of every other
+//! entry can be known before its content.
 
 use serde_json::json;
 
@@ -21,7 +20,7 @@ pub const CHECKSUMS: &str = "bundle.sha256";
 /// Path of the signature over the inventory's bytes, the third entry of a signed bundle.
 pub const SIGNATURE: &str = "bundle.sig";
 
-/// One entry of a bundle, as the tar has it.
+/// One tar entry of a bundle.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Member {
     /// Relative, with forward slashes.
@@ -36,7 +35,7 @@ pub struct Member {
 /// What an entry is for.
 #[derive(Clone, Debug, PartialEq)]
 pub enum MemberKind {
-    /// Follows from the inventory: these are its bytes.
+    /// Generated from the inventory, with these bytes.
     Derived(Vec<u8>),
     /// A blob of the OCI layout.
     Blob { media_type: String },
@@ -46,7 +45,7 @@ pub enum MemberKind {
     Chart { name: String, version: String },
     /// Packages of an operating system.
     Packages { system: String, arch: String },
-    /// Carried as it is.
+    /// A plain file.
     File,
 }
 
@@ -66,19 +65,19 @@ impl Member {
         Self { path: entry.path.clone(), size: entry.size, sha256: entry.sha256, blake3: entry.blake3.clone(), kind }
     }
 
-    /// Its tar header.
+    /// Returns the tar header.
     pub(super) fn header(&self) -> Result<TarHeader, PathTooLong> {
         let mode =
             if matches!(self.kind, MemberKind::Component { .. }) && is_program(&self.path) { 0o755 } else { 0o644 };
         header::header(&self.path, self.size, mode)
     }
 
-    /// Bytes of zeros after its content.
+    /// Returns the number of zero bytes after the content.
     pub(super) fn padding(&self) -> u64 {
         (BLOCK - self.size % BLOCK) % BLOCK
     }
 
-    /// Of blobs.
+    /// Returns the media type of a blob.
     pub fn media_type(&self) -> Option<&str> {
         match &self.kind {
             MemberKind::Blob { media_type } => Some(media_type),
@@ -86,12 +85,13 @@ impl Member {
         }
     }
 
-    /// Bytes of header, content and padding.
+    /// Returns the total size of header, content and padding.
     pub fn length(&self) -> u64 {
         BLOCK.saturating_add(self.size).saturating_add(self.padding())
     }
 
-    /// Whether it is stored as it is in this format: what is compressed already, and what a reader needs first.
+    /// Whether the entry is stored uncompressed in this format. True for already compressed content and for entries that a reader needs
+    /// first.
     pub(super) fn is_stored(&self, format: ArchiveFormat) -> bool {
         match &self.kind {
             MemberKind::Derived(_) => {
@@ -106,13 +106,13 @@ impl Member {
     }
 }
 
-/// Whether an entry with this path, or a blob of this media type, is stored as it is in this format.
+/// Whether an entry with this path, or a blob of this media type, is stored uncompressed in this format.
 pub fn is_stored(format: ArchiveFormat, path: &str, media_type: Option<&str>) -> bool {
     format == ArchiveFormat::Tar || media_type.map_or_else(|| is_compressed_name(path), is_compressed_media)
 }
 
-/// Bytes that an entry of `size` bytes will take in a bundle: exact where it is stored; where it is compressed, two fifths
-/// of its size, which is what programs have been seen to leave.
+/// Estimates the size in a bundle of an entry of `size` bytes. Exact for a stored entry. For a compressed entry, assumes two fifths, as
+/// observed for binaries.
 pub fn estimate(format: ArchiveFormat, path: &str, media_type: Option<&str>, size: u64) -> u64 {
     let length = BLOCK.saturating_add(size).div_ceil(BLOCK).saturating_mul(BLOCK);
     match is_stored(format, path, media_type) {
@@ -121,7 +121,7 @@ pub fn estimate(format: ArchiveFormat, path: &str, media_type: Option<&str>, siz
     }
 }
 
-/// As many of these bytes as are certain: nothing that is carried has been seen to compress to a twentieth.
+/// Returns a lower bound for the size in a bundle. No bundle content has been observed to compress to a twentieth.
 pub fn least(format: ArchiveFormat, path: &str, media_type: Option<&str>, size: u64) -> u64 {
     if is_stored(format, path, media_type) { size } else { size / 20 }
 }
@@ -132,7 +132,7 @@ fn is_compressed_media(media_type: &str) -> bool {
     ["+gzip", "+zstd", ".gzip", ".zstd"].iter().any(|ending| media_type.ends_with(ending))
 }
 
-/// File names whose content is compressed. A set of packages of an operating system is full of compressed packages.
+/// Whether a file name indicates compressed content. An OS package set counts, because the packages in it are compressed.
 fn is_compressed_name(path: &str) -> bool {
     let name = path.to_ascii_lowercase();
     name.starts_with("packages/")
@@ -141,14 +141,14 @@ fn is_compressed_name(path: &str) -> bool {
             .any(|ending| name.ends_with(ending))
 }
 
-/// A component that is not an archive or a text is a program, and unpacks executable.
+/// A component that is not an archive or a text file is a binary, and is unpacked as executable.
 fn is_program(path: &str) -> bool {
     let name = path.to_ascii_lowercase();
     let is_text = [".tar", ".yaml", ".yml", ".json", ".txt"].iter().any(|ending| name.ends_with(ending));
     !is_text && !is_compressed_name(path)
 }
 
-/// The entries that a reader needs before all others.
+/// Returns the front: the entries that a reader needs first.
 pub(super) fn front(inventory: &[u8], signature: Option<&[u8]>) -> Vec<Member> {
     let mut members = vec![Member::derived(INVENTORY, inventory.to_vec())];
     members.push(Member::derived(CHECKSUMS, checksums(inventory, signature)));

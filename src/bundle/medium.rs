@@ -1,4 +1,4 @@
-//! What a bundle is read from, at any offset and by several readers at once.
+//! The storage that a bundle is read from, with random access and concurrent readers.
 
 use std::fmt;
 use std::fs::File;
@@ -13,35 +13,34 @@ use crate::disk;
 
 /// Bytes that can be read at any offset, from any thread.
 pub trait Medium: Send + Sync {
-    /// Reads at `offset` into `buffer`; 0 at the end.
+    /// Reads into `buffer` at `offset`. Returns 0 at the end.
     fn read_at(&self, buffer: &mut [u8], offset: u64) -> io::Result<usize>;
 
-    /// All bytes of the medium, as counted when it was opened.
+    /// Returns the size of the medium when it was opened.
     fn size(&self) -> u64;
 
-    /// Asks the medium itself, where it has checksums of its own, which of its parts in these ranges are damaged. Where it
-    /// has a good copy of such a part, this is what is read from now on.
+    /// Finds damaged parts in these ranges, if the medium has its own checksums. Switches to a good copy of a damaged part if there is one.
     fn recheck(&self, _suspected: &[Range<u64>]) -> Recheck {
         Recheck::default()
     }
 }
 
-/// What a medium says of itself.
+/// The result of [`Medium::recheck`].
 #[derive(Debug, Default)]
 pub struct Recheck {
-    /// A good copy took the place of a damaged one: reading again is worth it.
+    /// A good copy replaced a damaged one, so a retry may succeed.
     pub replaced: bool,
     /// Parts without a good copy.
     pub damaged: Vec<DamagedPart>,
 }
 
-/// A part that is there and not whole.
+/// A part that exists but is damaged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DamagedPart {
     pub index: u32,
     pub count: u32,
     pub path: PathBuf,
-    /// How it shows: `has 4 of 9 bytes`; empty where its checksum alone says so.
+    /// The symptom, such as `has 4 of 9 bytes`. Empty if only the checksum is wrong.
     pub how: String,
 }
 
@@ -84,15 +83,15 @@ impl Medium for FileMedium {
     }
 }
 
-/// How many bytes are read at once: large enough for a disk, small enough to be hashed out of a CPU's cache.
+/// The read size: large enough for a disk, and small enough to hash from the CPU cache.
 pub(super) const PIECE: u64 = 256 << 10;
 
-/// A run of a medium, read forwards through one buffer.
+/// A buffered sequential reader for a range of a medium.
 pub(super) struct Window {
     medium: Arc<dyn Medium>,
     /// Offset of the first byte that is not in the buffer yet.
     next: u64,
-    /// Offset after the run's last byte.
+    /// Offset after the last byte of the range.
     end: u64,
     buffer: Vec<u8>,
     /// Bytes of the buffer that are consumed.
@@ -102,8 +101,7 @@ pub(super) struct Window {
 }
 
 impl Window {
-    /// The run from `start` up to `end`, which may lie behind the medium's end: then the bytes are found missing when
-    /// they are asked for.
+    /// Reads from `start` to `end`. `end` may be past the end of the medium; reading the missing bytes then fails.
     pub(super) fn new(medium: Arc<dyn Medium>, start: u64, end: u64) -> Self {
         Self { medium, next: start, end, buffer: Vec::new(), from: 0, to: 0 }
     }
@@ -113,12 +111,12 @@ impl Window {
         self.next - (self.to - self.from) as u64
     }
 
-    /// Offset after the run's last byte.
+    /// Offset after the last byte of the range.
     pub(super) fn end(&self) -> u64 {
         self.end
     }
 
-    /// At least one and at most `most` bytes, without consuming them.
+    /// Returns between 1 and `most` bytes without consuming them.
     pub(super) fn some(&mut self, most: usize) -> Result<&[u8], EntryFault> {
         if self.from == self.to {
             self.refill(1)?;
@@ -127,7 +125,7 @@ impl Window {
         Ok(&self.buffer[self.from..to])
     }
 
-    /// Exactly `count` bytes, consumed. `count` must be bounded by the caller.
+    /// Consumes and returns exactly `count` bytes. The caller must bound `count`.
     pub(super) fn take(&mut self, count: usize) -> Result<&[u8], EntryFault> {
         if self.to - self.from < count {
             self.refill(count)?;
@@ -141,20 +139,20 @@ impl Window {
         self.from = (self.from + count).min(self.to);
     }
 
-    /// Consumes bytes of which those that are not in the buffer yet are not read.
+    /// Skips `count` bytes without reading those that are not yet buffered.
     pub(super) fn skip(&mut self, count: u64) {
         let buffered = count.min((self.to - self.from) as u64);
         self.from += buffered as usize;
         self.next = self.next.saturating_add(count - buffered).min(self.end);
     }
 
-    /// Consumes as many bytes as `expected` has and reports where they differ.
+    /// Consumes `expected.len()` bytes and reports where they differ from `expected`.
     pub(super) fn expect(&mut self, expected: &[u8], what: &'static str) -> Result<(), EntryFault> {
         let offset = self.offset();
         if self.take(expected.len())? == expected { Ok(()) } else { Err(EntryFault::Frame { offset, what }) }
     }
 
-    /// Fills the buffer until it holds at least `count` unconsumed bytes.
+    /// Fills the buffer until it has at least `count` unconsumed bytes.
     fn refill(&mut self, count: usize) -> Result<(), EntryFault> {
         self.buffer.copy_within(self.from..self.to, 0);
         self.to -= self.from;

@@ -1,17 +1,17 @@
-//! Names in an inventory obey the rules of those that users write: they become parts of paths, addresses, commands and HTTP headers.
+//! Validates the names in an inventory like user input, because they become part of paths, URLs, commands and HTTP headers.
 
 use super::inventory::Inventory;
 use super::inventory_fault::InventoryFault;
 use crate::cluster::names::{self, is_label_value, is_object_name};
 use crate::oci::{Platform, Reference};
 
-/// No name, version or reference is longer than this many bytes.
+/// Maximum length of a name, version or reference in bytes.
 const LONGEST: usize = 1024;
 
-/// As much of a name as a message shows.
+/// Maximum length of a name in a message.
 const SHOWN: usize = 80;
 
-/// Adds a fault for every name that no manifest could have brought about.
+/// Adds an error for every name that a valid manifest could not have produced.
 pub(super) fn check(inventory: &Inventory, faults: &mut Vec<InventoryFault>) {
     let mut check = |what: &'static str, name: &str, rule: fn(&str) -> Result<(), String>| {
         let long = || format!("it is longer than {LONGEST} bytes");
@@ -89,7 +89,7 @@ fn reference(name: &str) -> Result<(), String> {
     name.parse::<Reference>().map(drop).map_err(|error| error.reason)
 }
 
-/// Media types stand in headers of HTTP (RFC 9110, "Field Values").
+/// Media types are sent in HTTP headers (RFC 9110, "Field Values").
 fn media_type(name: &str) -> Result<(), String> {
     let fits = !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_graphic() || byte == b' ');
     rule(fits, "it must consist of printable ASCII characters")
@@ -100,7 +100,7 @@ mod tests {
     use super::*;
     use crate::bundle::sample;
 
-    /// What is said of the sample after a change.
+    /// Returns the errors of the sample after a change.
     fn said(change: impl FnOnce(&mut Inventory)) -> String {
         let mut inventory = sample::sample().inventory;
         change(&mut inventory);
@@ -144,7 +144,7 @@ mod tests {
         for (what, change) in changes {
             for bad in ["a b", "../x", "$(id)", "a;b", "-", "", "a\nb", "a\u{202e}b", "a'b", "*"] {
                 let told = said(|inventory| change(inventory, bad.to_owned()));
-                // Whatever it holds, a terminal shows it as letters.
+                // Control characters in the name must be escaped for the terminal.
                 assert!(told.contains(&format!("the {what} {bad:?} is not allowed: ")), "{what} {bad:?}: {told}");
                 assert!(!told.contains('\u{202e}'), "{told:?}");
             }

@@ -24,33 +24,33 @@ use crate::digest::Digest;
 use crate::disk;
 use crate::event::Events;
 
-/// A bundle whose inventory alone was read.
+/// State of a bundle of which only the inventory has been read.
 pub struct Unverified(());
 
-/// A bundle of which every byte was checked, see [`Bundle::verify`], or each entry is while it is read; see
-/// [`Bundle::prove_while_reading`]. No reader ends well on bytes that are not those of the inventory.
+/// State of a bundle that was fully verified ([`Bundle::verify`]) or whose entries are verified while they are read
+/// ([`Bundle::prove_while_reading`]). Every reader fails on bytes that do not match the inventory.
 #[derive(Clone)]
 pub struct Verified {
     pub(super) places: Arc<EntryLocations>,
-    /// Who holds what a delta bundle leaves out, in the order in which they are asked.
+    /// The sources for content that a delta bundle omits, in lookup order.
     pub(super) holders: Vec<Arc<dyn ContentHolder>>,
 }
 
-/// Where every entry lies.
+/// The location of every entry.
 pub(super) struct EntryLocations {
     pub(super) by_path: HashMap<String, usize>,
     pub(super) by_digest: HashMap<Digest, usize>,
     pub(super) places: Vec<EntryLocation>,
 }
 
-/// A bundle that is open for reading. Cheap to clone once verified; clones read at the same time.
+/// A bundle that is open for reading. Cheap to clone once verified; clones can read concurrently.
 #[derive(Clone)]
 pub struct Bundle<State> {
     pub(super) shared: Arc<OpenedBundle>,
     pub(super) state: State,
 }
 
-/// What is known of an open bundle.
+/// The shared state of an open bundle.
 pub(super) struct OpenedBundle {
     pub(super) path: PathBuf,
     pub(super) medium: Arc<dyn Medium>,
@@ -61,7 +61,7 @@ pub(super) struct OpenedBundle {
     pub(super) signature: Option<Vec<u8>>,
     /// The entries after the front.
     pub(super) members: Vec<Member>,
-    /// Offset of the first of them.
+    /// Offset of the first of these entries.
     pub(super) start: u64,
 }
 
@@ -99,8 +99,7 @@ pub enum OpenError {
     OtherBundle { path: PathBuf },
 }
 
-/// Says whether a bundle may be read on, by the bytes of `bundle.json` and of `bundle.sig`. Called before anything of
-/// them is parsed.
+/// Accepts or rejects a bundle, given the bytes of `bundle.json` and `bundle.sig`. Called before either is parsed.
 pub type SignatureCheck<'a> = dyn Fn(&[u8], Option<&[u8]>) -> Result<(), Box<dyn std::error::Error + Send + Sync>> + 'a;
 
 /// Why an entry of a verified bundle cannot be opened.
@@ -116,20 +115,19 @@ pub enum EntryError {
     Bad { bundle: PathBuf, object: Box<BadObject> },
 }
 
-/// The one field that every format has.
+/// The only field that all format versions share.
 #[derive(Deserialize)]
 struct AnyFormat {
     format: u64,
 }
 
 impl Bundle<Unverified> {
-    /// Opens the bundle in this file. Reads its first entries only, however large it is; the format is told from the
-    /// content, not from the name.
+    /// Opens a bundle file. Reads only its first entries. Detects the format from the content, not from the name.
     pub fn open(path: &Path) -> Result<Self, OpenError> {
         Self::open_checked(path, &|_, _| Ok(()))
     }
 
-    /// As [`Bundle::open`], where the signature decides first.
+    /// Like [`Bundle::open`], but checks the signature first.
     pub fn open_checked(path: &Path, check: &SignatureCheck<'_>) -> Result<Self, OpenError> {
         let io = |source| OpenError::Io { path: path.to_owned(), source };
         let mut start = Vec::new();
@@ -149,8 +147,8 @@ impl Bundle<Unverified> {
         })
     }
 
-    /// Opens the bundle that is in these parts; its file's name alone is its path in messages. Where a part that holds
-    /// the first entries is damaged, a good copy of it is read, or the part is named.
+    /// Opens a bundle from its parts. Messages use the bundle's file name as its path. If a part with the first entries is damaged, reads a
+    /// good copy or reports that part.
     pub fn open_parts(found: PartSet, check: &SignatureCheck<'_>) -> Result<Self, OpenError> {
         /// The first entries end before this offset.
         const FRONT: u64 = 2 * MAX_INVENTORY;
@@ -176,12 +174,12 @@ impl Bundle<Unverified> {
         Ok(bundle)
     }
 
-    /// Opens a bundle that is on another kind of medium; `path` names it in messages.
+    /// Opens a bundle on any medium. `path` names it in messages.
     pub fn open_medium(path: &Path, medium: Arc<dyn Medium>, format: ArchiveFormat) -> Result<Self, OpenError> {
         Self::open_medium_checked(path, medium, format, &|_, _| Ok(()))
     }
 
-    /// As [`Bundle::open_medium`], where the signature decides first.
+    /// Like [`Bundle::open_medium`], but checks the signature first.
     pub fn open_medium_checked(
         path: &Path,
         medium: Arc<dyn Medium>,
@@ -190,8 +188,8 @@ impl Bundle<Unverified> {
     ) -> Result<Self, OpenError> {
         let refused = |error| refusal(path, error);
         let (bytes, after) = head::inventory(&medium, format).map_err(refused)?;
-        // A later format may differ in everything but the inventory's place, so its number comes first; but one that a
-        // damaged byte turned into another is a matter of the checksum, and one that a stranger wrote of the signature.
+        // A later format may differ in everything except the inventory's position, so check the format number first. But a corrupted number
+        // must be reported as a checksum error, and a forged one as a signature error.
         let other = || {
             let format = serde_json::from_slice::<AnyFormat>(&bytes).ok().map(|any| any.format)?;
             (format != u64::from(FORMAT)).then(|| OpenError::Format { path: path.to_owned(), found: format })
@@ -246,7 +244,7 @@ impl<State> fmt::Debug for Bundle<State> {
 }
 
 impl<State> Bundle<State> {
-    /// What the bundle holds, as it says itself.
+    /// Returns the inventory that the bundle declares.
     pub fn inventory(&self) -> &Inventory {
         &self.shared.inventory
     }
@@ -256,7 +254,7 @@ impl<State> Bundle<State> {
         &self.shared.json
     }
 
-    /// The digest of `bundle.json`: as every content is named in it by digest, the digest of the whole bundle.
+    /// Returns the digest of `bundle.json`. It identifies the whole bundle, because the inventory lists all content by digest.
     pub fn digest(&self) -> Digest {
         Digest::of(&self.shared.json)
     }
@@ -271,14 +269,13 @@ impl<State> Bundle<State> {
         &self.shared.path
     }
 
-    /// What the parts of this bundle have in common when its file, of this name, is cut so.
+    /// Returns the shared header for the parts of this bundle, given its file name and cut.
     pub fn set(&self, name: &str, cut: Cut) -> parts::PartsHeader {
         let bundle = self.digest().bytes();
         let id = parts::header::set_of(&bundle, self.signature(), self.shared.format, cut);
         parts::PartsHeader { id, bundle, format: self.shared.format, cut, name: name.to_owned() }
     }
 
-    /// What the bundle is read from.
     pub fn medium(&self) -> &dyn Medium {
         self.shared.medium.as_ref()
     }
@@ -287,7 +284,7 @@ impl<State> Bundle<State> {
         self.shared.format
     }
 
-    /// Bytes of the file.
+    /// Returns the file size in bytes.
     pub fn size(&self) -> u64 {
         self.shared.medium.size()
     }
@@ -299,13 +296,13 @@ impl Bundle<Verified> {
         &self.shared.members
     }
 
-    /// With others that hold what this delta bundle leaves out.
+    /// Adds sources for the content that this delta bundle omits.
     pub fn backed_by(mut self, holders: impl IntoIterator<Item = Arc<dyn ContentHolder>>) -> Self {
         self.state.holders.extend(holders);
         self
     }
 
-    /// The uncompressed content of the entry at this path, from whoever holds it. Any number of readers may work at once.
+    /// Opens the uncompressed content of the entry at this path, from the bundle or a holder. Any number of readers may run concurrently.
     pub fn open_entry(&self, path: &str) -> Result<ContentReader, EntryError> {
         match self.state.places.by_path.get(path) {
             Some(index) => Ok(ContentReader::Own(Box::new(self.reader(*index)?))),
@@ -322,8 +319,7 @@ impl Bundle<Verified> {
             .map_err(|fault| self.bad(index, fault))
     }
 
-    /// Opens an entry by its path, from a byte of its content on: what lies before it is passed over, not read. A digest over the whole content
-    /// proves nothing about a part of it; see [`PartReader`].
+    /// Opens an entry at offset `from` without reading the earlier bytes. The content digest cannot verify a part; see [`PartReader`].
     pub fn open_entry_at(&self, path: &str, from: u64) -> Result<Box<dyn Read + Send>, EntryError> {
         match self.state.places.by_path.get(path) {
             Some(index) => Ok(Box::new(self.reader_at(*index, from)?)),
@@ -342,7 +338,7 @@ impl Bundle<Verified> {
         EntryError::Bad { bundle: self.shared.path.clone(), object }
     }
 
-    /// Bytes of memory that a reader of this entry holds, about.
+    /// Estimates the memory of a reader for this entry in bytes.
     pub fn reader_memory(&self, path: &str) -> u64 {
         let index = self.state.places.by_path.get(path);
         match index.and_then(|index| self.shared.members.get(*index)) {
@@ -351,13 +347,13 @@ impl Bundle<Verified> {
         }
     }
 
-    /// What the inventory lists at this path and the bundle leaves out, from a byte of it on, unchecked.
+    /// Opens content that the inventory lists but the bundle omits, at offset `from` and without verifying it.
     fn held(&self, path: &str, from: u64) -> Result<(Box<dyn Read + Send>, ExpectedContent), EntryError> {
         let (bundle, entry) = (self.shared.path.clone(), path.to_owned());
         let Some(content) = self.shared.inventory.content(path) else {
             return Err(EntryError::Absent { bundle, entry });
         };
-        // It may stand in the bundle under another path.
+        // The bundle may have the same content under another path.
         if let Some(index) = self.state.places.by_digest.get(&content.sha256) {
             return Ok((Box::new(self.reader_at(*index, from)?), content));
         }
@@ -371,19 +367,18 @@ impl Bundle<Verified> {
         Err(EntryError::NotHeld { bundle, entry })
     }
 
-    /// What this delta bundle leaves out and nobody holds, every byte of it; empty for every other bundle. Reads what a
-    /// store is to hold once.
+    /// Returns the content that this delta bundle omits and no holder has intact. Empty for a full bundle. Reads the store's copies once.
     pub fn not_held(&self, events: &Events) -> Vec<ExpectedContent> {
         let absent = self.shared.inventory.absent();
         content::not_held(absent, &self.state.holders, events)
     }
 
-    /// The blob of this digest: an index, a manifest, a config or a layer.
+    /// Opens the blob with this digest: an index, manifest, config or layer.
     pub fn open_blob(&self, digest: &Digest) -> Result<ContentReader, EntryError> {
         self.open_entry(&blob_path(digest))
     }
 
-    /// Opens a blob by its digest, from a byte of it on; see [`Bundle::open_entry_at`].
+    /// Opens a blob at offset `from`; see [`Bundle::open_entry_at`].
     pub fn open_blob_at(&self, digest: &Digest, from: u64) -> Result<Box<dyn Read + Send>, EntryError> {
         self.open_entry_at(&blob_path(digest), from)
     }
@@ -393,7 +388,7 @@ impl Bundle<Verified> {
 pub enum ContentReader {
     /// From the bundle itself.
     Own(Box<EntryReader>),
-    /// From whoever holds what it leaves out.
+    /// From a holder of omitted content.
     Held(Box<CheckedReader<Box<dyn Read + Send>>>),
 }
 

@@ -1,8 +1,8 @@
-//! A bundle that was half written when its writer was killed, taken apart again.
+//! Recovers the content of a half-written bundle after its writer was killed.
 //!
-//! Where nothing but the bundle may take room on the disk, what was written into it is given up at its source. When the
-//! writer is killed, `<bundle>.part` is the only place that has it. Here it is given back, from the end to the beginning,
-//! and the file shrinks as it is: killed again at any moment, nothing is lost, and no byte is there twice.
+//! If the disk has space only for the bundle, content is deleted at its source once it is written. After a kill, `<bundle>.part` has the
+//! only copy. This module moves the content back, from the end to the start, and truncates the file as it goes. Another kill at any moment
+//! loses nothing, and no byte is stored twice.
 
 use std::fs::File;
 use std::io;
@@ -14,14 +14,14 @@ use super::header::BLOCK;
 use super::inventory::Inventory;
 use super::layout::{self, Member};
 
-/// Bytes that are given back at a time, about.
+/// Approximate number of bytes to move per step.
 const PIECE: u64 = 4 << 20;
 
-/// Takes bytes of an entry. Where it is stored, the offset is one in its content; otherwise in its file of
+/// Receives bytes of an entry. The offset is in the content for a stored entry, and otherwise in the entry's file of
 /// [frames](super::compressed_blob).
 pub type PutBytes<'a> = dyn FnMut(&Member, bool, u64, &[u8]) -> io::Result<()> + 'a;
 
-/// Gives back all that `part` has of the bundle of this inventory and signature, and leaves it empty.
+/// Moves all content out of `part`, a partial bundle with this inventory and signature, and leaves it empty.
 pub fn salvage(
     part: &File,
     format: ArchiveFormat,
@@ -69,7 +69,7 @@ fn chunks(member: &Member) -> u64 {
     member.length().div_ceil(CHUNK as u64)
 }
 
-/// The lengths of the whole frames of an entry, as far as they are there.
+/// Returns the lengths of an entry's complete frames in the file.
 fn frames(part: &File, format: ArchiveFormat, start: u64, length: u64, member: &Member) -> io::Result<Vec<u64>> {
     let mut at = start;
     let mut lengths = Vec::new();
@@ -90,7 +90,7 @@ fn frames(part: &File, format: ArchiveFormat, start: u64, length: u64, member: &
 fn stored(part: &File, format: ArchiveFormat, member: &Member, start: u64, put: &mut PutBytes<'_>) -> io::Result<()> {
     let place = |run: u64| start + frame::stored_place(format, run);
     let length = part.metadata()?.len();
-    // As much of the run as is there: the place of its last byte is before the end of the file.
+    // Find how much of the run was written: its last byte must be before the end of the file.
     let mut have = (member.size + BLOCK).min(length.saturating_sub(start));
     while have > 0 && place(have - 1) >= length {
         have -= (place(have - 1) - length + 1).min(have);
@@ -129,7 +129,7 @@ fn packed(
         Ok(bytes)
     };
     let Some(first_length) = frames.first().copied() else { return Ok(()) };
-    // The first chunk once more without the header.
+    // Compress the first chunk again without the header.
     let first = read(start, first_length)?;
     let mut chunk = vec![0; member.length().min(CHUNK as u64) as usize];
     let body = first.get(frame::head_length(format) as usize..).unwrap_or_default();
@@ -210,11 +210,11 @@ mod tests {
                             .unwrap();
                         expected.extend(compressor.finish().unwrap());
                     }
-                    // Whole entries, and of the one that was cut what is there.
+                    // Complete entries are recovered in full, and the truncated one as far as it was written.
                     let least = if cut == whole.len() { expected.len() } else { 0 };
                     assert!(found.len() >= least && expected.starts_with(found), "{format} {cut} {name}");
                 }
-                // Little is lost: a frame, and the framing.
+                // At most one frame and the framing are lost.
                 assert!(cut < 20_000 || total + (2 << 20) + 20_000 > cut, "{format}: {total} of {cut}");
             }
         }

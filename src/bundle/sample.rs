@@ -1,4 +1,4 @@
-//! A tiny bundle for this room's tests: one image for two architectures, components and files.
+//! A tiny bundle for the tests of this module: one image for two architectures, components and files.
 
 use std::collections::HashMap;
 use std::io::{self, Read};

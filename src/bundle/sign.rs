@@ -1,5 +1,4 @@
-//! Puts a signature into a bundle that is written already: its first entries are recreated, all others are copied as
-//! they are.
+//! Adds a signature to an existing bundle. The first entries are recreated and all others are copied unchanged.
 
 use std::fs::{self, File, Permissions};
 use std::io::{self, Seek, SeekFrom, Write};
@@ -18,7 +17,7 @@ use super::{VerifyDepth, medium::FileMedium};
 use crate::disk::{self, FileAccess};
 use crate::event::Events;
 
-/// Why a bundle cannot be signed. The file that was begun is removed.
+/// An error while signing a bundle. The partial output is removed.
 #[derive(Debug, thiserror::Error)]
 pub enum SignError {
     #[error("the bundle {} cannot be read: {source}", path.display())]
@@ -37,14 +36,13 @@ pub enum SignError {
     PathTooLong(#[from] PathTooLong),
 }
 
-/// Writes the bundle with this `bundle.sig` to `output`, by way of `<output>.part`, and flushes it to the medium.
-/// `output` may be the bundle itself. Returns the size of the file in bytes.
+/// Writes the bundle with this `bundle.sig` to `output` via `<output>.part`, and flushes it. `output` may be the bundle itself. Returns the
+/// file size in bytes.
 ///
-/// The result is, byte for byte, what [`super::write::write_signed`] would have written. The kernel copies what follows
-/// the first entries where it can.
+/// The result is byte-identical to the output of [`super::write::write_signed`]. If possible, the kernel copies everything after the first
+/// entries.
 ///
-/// Every byte of the signed copy is verified before it gets its name, so it does not matter what the source was when it
-/// was opened, or who writes to it meanwhile: what is damaged never carries a signature.
+/// The signed copy is fully verified before it is renamed. So a damaged bundle is never signed, even if the source changes in the meantime.
 pub fn sign(bundle: &Bundle<Unverified>, signature: &[u8], output: &Path, events: &Events) -> Result<u64, SignError> {
     if signature.len() as u64 > MAX_SIGNATURE {
         return Err(SignError::TooLarge { size: signature.len() });
@@ -71,7 +69,7 @@ pub fn sign(bundle: &Bundle<Unverified>, signature: &[u8], output: &Path, events
     result
 }
 
-/// The frame of an entry of the front.
+/// Returns the stored frame of a front entry.
 fn stored(member: &Member, bundle: &Bundle<Unverified>) -> Result<Vec<u8>, PathTooLong> {
     let mut run = member.header()?.to_vec();
     if let MemberKind::Derived(bytes) = &member.kind {
@@ -83,7 +81,7 @@ fn stored(member: &Member, bundle: &Bundle<Unverified>) -> Result<Vec<u8>, PathT
     Ok(stored)
 }
 
-/// Proves the copy against the inventory that was signed. Damage is reported under the name of the source.
+/// Verifies the copy against the signed inventory. Reports damage under the name of the source.
 fn verify(bundle: &Bundle<Unverified>, part: &Path, events: &Events) -> Result<(), SignError> {
     let shared = &bundle.shared;
     let medium = FileMedium::open(part).map_err(|source| SignError::Write { path: part.to_owned(), source })?;
@@ -101,7 +99,7 @@ fn copy(bundle: &Bundle<Unverified>, front: &[u8], part: &Path, mut out: &File) 
     let mut source = disk::open(&shared.path).map_err(read)?;
     let mode = source.metadata().map_err(read)?.permissions().mode();
     source.seek(SeekFrom::Start(shared.start)).map_err(read)?;
-    // Whoever may read the bundle may read the signed one; nobody else writes to it.
+    // Keep the read permissions of the source. Only the owner may write.
     out.set_permissions(Permissions::from_mode(mode & 0o644 | 0o600)).map_err(write)?;
     out.write_all(front).map_err(write)?;
     let copied = io::copy(&mut source, &mut out).map_err(write)?;

@@ -1,4 +1,4 @@
-//! Names what a bad entry belongs to. Looked up in tables, since a hostile bundle may have very many bad entries.
+//! Finds the items that need a bad entry. Uses lookup tables, because a malicious bundle may have very many bad entries.
 
 use std::collections::{HashMap, HashSet};
 
@@ -7,7 +7,7 @@ use super::inventory::Inventory;
 use super::layout::{Member, MemberKind};
 use crate::digest::Digest;
 
-/// What needs each blob, and which paths exist.
+/// The users of each blob, and the set of existing paths.
 pub(super) struct UsesOfBlobs<'a> {
     members: &'a [Member],
     paths: HashSet<&'a str>,
@@ -28,7 +28,7 @@ impl<'a> UsesOfBlobs<'a> {
         Self { members, paths: members.iter().map(|member| member.path.as_str()).collect(), images }
     }
 
-    /// The bad entry with this index; one past the last stands for the end of the archive.
+    /// Describes the bad entry with this index. One past the last index means the end of the archive.
     pub(super) fn bad_object(&self, index: usize, mut fault: EntryFault) -> BadObject {
         let member = self.members.get(index);
         if let EntryFault::Header { found, path: Some(path) } = &mut fault

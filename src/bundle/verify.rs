@@ -1,4 +1,4 @@
-//! Proves a bundle: every byte of the file is what the writer would have written for this inventory.
+//! Verifies that every byte of a bundle is what the writer would have written for its inventory.
 
 use std::collections::HashMap;
 use std::fmt;
@@ -26,18 +26,18 @@ pub enum VerifyDepth {
     Sha256,
 }
 
-/// A bundle that is not what its inventory says.
+/// A bundle that does not match its inventory.
 #[derive(Debug)]
 pub struct VerifyError {
     /// The bundle.
     pub path: PathBuf,
     /// Every bad entry, in the bundle's order.
     pub bad: Vec<BadObject>,
-    /// Of a bundle in parts: those that are damaged.
+    /// The damaged parts, for a bundle in parts.
     pub parts: Vec<DamagedPart>,
 }
 
-/// A message lists this many bad entries.
+/// Maximum number of bad entries that a message lists.
 const SHOWN: usize = 20;
 
 impl fmt::Display for VerifyError {
@@ -64,7 +64,7 @@ impl fmt::Display for VerifyError {
 impl std::error::Error for VerifyError {}
 
 impl VerifyError {
-    /// A line for each bad entry. Those that are only out of reach, behind one that cannot be passed, are counted.
+    /// Returns a line for each bad entry. Entries that are only unreachable because of earlier damage are counted instead.
     pub fn lines(&self) -> Vec<String> {
         let is_behind = |bad: &&BadObject| matches!(bad.fault, EntryFault::OutOfReach);
         let behind = self.bad.iter().filter(is_behind).count();
@@ -74,30 +74,30 @@ impl VerifyError {
     }
 }
 
-/// A bundle whose file ends too early.
+/// A truncated bundle file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TruncatedBundle {
-    /// Bytes that are there.
+    /// Bytes present.
     pub size: u64,
-    /// Bytes that are not.
+    /// Bytes missing.
     pub missing: u64,
-    /// Else there are more of these: how long packed entries are is known from the file alone.
+    /// If false, `missing` is a lower bound: only the file itself records the length of packed entries.
     pub exactly: bool,
 }
 
-/// More threads than this do not make a medium faster, and each holds a chunk in memory.
+/// More threads do not make a medium faster, and each one keeps a chunk in memory.
 const MAX_THREADS: usize = 16;
 
-/// Fewer bytes than this are read before another thread has begun.
+/// Below this size, reading finishes before another thread would start.
 const WORTH_A_THREAD: u64 = 1 << 20;
 
 impl Bundle<Unverified> {
-    /// Reads the file once, with all cores, and checks every byte of it. All bad entries are reported at once.
+    /// Reads the file once on all cores and checks every byte. Reports all bad entries together.
     pub fn verify(self, depth: VerifyDepth, events: &Events) -> Result<Bundle<Verified>, VerifyError> {
         self.verify_into(depth, events, &|_, _| ())
     }
 
-    /// Whether the file ends before the archive does, by what the inventory says: reads a few bytes of packed entries alone.
+    /// Checks whether the file is shorter than the inventory requires. Reads only a few bytes of packed entries.
     pub fn cut_off(&self) -> Option<TruncatedBundle> {
         let (shared, size) = (&self.shared, self.shared.medium.size());
         let (places, broken) = shared.find();
@@ -118,8 +118,8 @@ impl Bundle<Unverified> {
         }
     }
 
-    /// Proves each entry while it is read, and only then: for whoever can take back what was done with an entry that proves
-    /// to be damaged at its end, as a registry gives up an upload. Where entries cannot even be found, all is verified.
+    /// Verifies each entry only while it is read. For callers that can undo their work if an entry turns out to be damaged, as a registry
+    /// discards an upload. Falls back to full verification if entries cannot be located.
     pub fn prove_while_reading(self, events: &Events) -> Result<Bundle<Verified>, VerifyError> {
         let (places, broken) = self.shared.find();
         let end = places.last().map_or(self.shared.start, |place| place.end);
@@ -129,9 +129,9 @@ impl Bundle<Unverified> {
         Ok(Self::found(self.shared, places))
     }
 
-    /// As [`Bundle::verify`], and hands each entry to `take` while it is read for the first time, on several threads at
-    /// once. What `take` leaves is read behind it. It must keep to itself what it was given before the whole is proven;
-    /// where a damaged part has a good copy, entries are given twice.
+    /// Like [`Bundle::verify`], but passes each entry to `take` during the read, on several threads. Bytes that `take` leaves unread are
+    /// read afterwards. `take` must not expose the data until the whole bundle is verified. If a damaged part has a good copy, entries are
+    /// passed twice.
     pub fn verify_into(
         self,
         depth: VerifyDepth,
@@ -142,7 +142,7 @@ impl Bundle<Unverified> {
         let mut proven = shared.prove(depth, events, take);
         let mut parts = Vec::new();
         if let Err(unsound) = &proven {
-            // Only now, and only where the damage is, the checksums of the medium's own parts matter.
+            // Use the checksums of the medium's parts only now, and only for the damaged ranges.
             let rechecked = shared.medium.recheck(&unsound.ranges(shared.start));
             parts = rechecked.damaged;
             if rechecked.replaced && parts.is_empty() {
@@ -163,20 +163,20 @@ impl Bundle<Unverified> {
     }
 }
 
-/// Takes an entry while it is verified; see [`Bundle::verify_into`].
+/// Receives an entry while it is verified; see [`Bundle::verify_into`].
 pub type TakeEntry<'a> = dyn Fn(&Member, &mut EntryReader) + Sync + 'a;
 
-/// What was found wrong, and where every entry lies that was found.
+/// The errors found, and the location of every entry that could be located.
 struct FaultyEntries {
     places: Vec<EntryLocation>,
-    /// Bad entries by their index; one past the last stands for the end of the archive.
+    /// Bad entries by index. One past the last index means the end of the archive.
     bad: Vec<(usize, EntryFault)>,
 }
 
 impl FaultyEntries {
-    /// Where in the file the damage is.
+    /// Returns the damaged ranges of the file.
     fn ranges(&self, start: u64) -> Vec<Range<u64>> {
-        // A wrong length in a frame's header puts the entry's end before that header's.
+        // A wrong length in a frame header can put the end of the entry before the end of that header.
         const AROUND: u64 = 1024;
         let end = self.places.last().map_or(start, |place| place.end);
         let of = |index: usize| match self.places.get(index) {
@@ -219,9 +219,9 @@ impl OpenedBundle {
         VerifyError { path: self.path.clone(), bad, parts }
     }
 
-    /// Where the entries lie, up to the first that cannot be found, and why it cannot.
+    /// Locates the entries up to the first failure, and returns that failure too.
     ///
-    /// The place of a stored entry follows from its size; a packed one is passed over by the lengths of its frames.
+    /// The end of a stored entry follows from its size. A packed entry is skipped using its frame lengths.
     fn find(&self) -> (Vec<EntryLocation>, Option<EntryFault>) {
         let mut places = Vec::with_capacity(self.members.len());
         let mut start = self.start;
@@ -244,7 +244,7 @@ impl OpenedBundle {
         (places, None)
     }
 
-    /// The offset after the packed frames that begin at `at` and hold a run of `length` bytes.
+    /// Returns the offset after the packed frames that start at `at` and contain a run of `length` bytes.
     fn pass_over(&self, mut at: u64, length: u64) -> Result<u64, EntryFault> {
         for _ in 0..length.div_ceil(CHUNK as u64) {
             let head_end = at + frame::head_length(self.format);
@@ -256,7 +256,7 @@ impl OpenedBundle {
         Ok(at)
     }
 
-    /// Checks the entries at these places and returns the bad ones by their index.
+    /// Checks the entries at these locations and returns the bad ones by index.
     fn check_all(
         &self,
         places: &[EntryLocation],
@@ -266,7 +266,7 @@ impl OpenedBundle {
     ) -> Vec<(usize, EntryFault)> {
         let mut order: Vec<usize> = (0..places.len()).collect();
         if depth == VerifyDepth::Sha256 {
-            // The CPU is slower than the medium here: the longest first keeps all cores busy to the end.
+            // This is CPU-bound, so starting with the largest entries keeps all cores busy to the end.
             order.sort_by_key(|index| std::cmp::Reverse(self.members[*index].size));
         }
         let next = AtomicUsize::new(0);
@@ -338,7 +338,7 @@ impl OpenedBundle {
     }
 }
 
-/// Reports moved bytes, not too often.
+/// Reports progress at a limited rate.
 struct VerifyProgress<'a> {
     events: &'a Events,
     bytes: u64,

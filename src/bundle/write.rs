@@ -1,4 +1,4 @@
-//! Makes a bundle in one pass, in a fixed order, with the same bytes whatever the number of cores.
+//! Writes a bundle in one pass and a fixed order. The output does not depend on the number of cores.
 
 use std::fs::{self, File};
 use std::io::{self, Read, Write};
@@ -18,7 +18,7 @@ use crate::digest::Digest;
 use crate::disk::{self, FileAccess};
 use crate::event::{Event, Events};
 
-/// What was written.
+/// The result of writing a bundle.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WrittenBundle {
     /// Bytes of the file.
@@ -27,7 +27,7 @@ pub struct WrittenBundle {
     pub digest: Digest,
 }
 
-/// Why a bundle was not written. The file that was begun is removed.
+/// An error while writing a bundle. The partial output is removed.
 #[derive(Debug, thiserror::Error)]
 pub enum WriteError {
     #[error("the bundle {} cannot be written: {source}", path.display())]
@@ -46,41 +46,41 @@ pub enum WriteError {
     PathTooLong(#[from] PathTooLong),
 }
 
-/// Gives the content of an entry: a blob, a component or a file, by [`Member::sha256`] or [`Member::path`].
+/// Opens the content of a blob, component or file by [`Member::sha256`] or [`Member::path`].
 pub type OpenContent<'a> = dyn Fn(&Member) -> io::Result<Box<dyn Read + Send>> + 'a;
 
-/// Gives what goes into a bundle.
+/// Supplies the content for a bundle.
 pub trait ContentSupply {
-    /// The content of an entry.
+    /// Opens the content of an entry.
     fn open(&self, member: &Member) -> io::Result<Box<dyn Read + Send>>;
 
-    /// The frames of an entry that is compressed in the bundle, where they were made beforehand.
+    /// Returns the frames of a compressed entry, if they were prepared in advance.
     fn frames(&self, _member: &Member) -> io::Result<Option<CompressedBlob>> {
         Ok(None)
     }
 
-    /// Where the content lies if the file that is written has it already.
+    /// Returns the position of the content, if the output file already has it.
     fn in_place(&self, _member: &Member) -> Option<InPlace> {
         None
     }
 
-    /// Who gives up what is written. Where there is somebody, a file that was begun stays even if it is not finished: it is
-    /// the only one that has it.
+    /// Returns the watcher that deletes content at its source once it is written. With a watcher, a partial output file is kept, because it
+    /// has the only copy.
     fn watch(&self) -> Option<&dyn WriteWatcher> {
         None
     }
 }
 
-/// A content that is in the file which becomes a bundle.
+/// Content that is already in the output file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct InPlace {
-    /// Of its first byte.
+    /// Offset of the first byte.
     pub offset: u64,
-    /// Its digest was taken while it was written, in this run.
+    /// Whether this run computed the digest while writing the content.
     pub is_proven: bool,
 }
 
-/// Is told what is in the file.
+/// Receives write progress.
 pub trait WriteWatcher: Sync {
     /// The file has the first `run` bytes of the entry's header, content and padding, and everything before it.
     fn written(&self, member: &Member, run: u64);
@@ -94,12 +94,11 @@ impl ContentSupply for Opener<'_> {
     }
 }
 
-/// Writes the bundle of this inventory to `path`, by way of `<path>.part`. As with `cp` and `tar`, the operating system
-/// brings it to the medium in its own time; [`flush`] waits for that.
+/// Writes the bundle for this inventory to `path` via `<path>.part`. Like `cp` and `tar`, does not wait for the data to reach the medium;
+/// [`flush`] does.
 ///
-/// Every entry's bytes are checked against size and BLAKE3 digest while they pass (both digests were taken together, so
-/// one of them suffices), so a bundle that disagrees with its inventory is never made. Memory is bounded, whatever the
-/// sizes: at most two dozen chunks of 1 MiB are under way.
+/// Checks the size and BLAKE3 digest of every entry while writing, so the bundle always matches its inventory. One digest is enough,
+/// because both were computed together. Memory is bounded: at most two dozen 1 MiB chunks are in flight.
 pub fn write(
     path: &Path,
     format: ArchiveFormat,
@@ -110,7 +109,7 @@ pub fn write(
     write_signed(path, format, inventory, None, open, events)
 }
 
-/// As [`write`](fn@write), with a signature over [`Inventory::to_json`] that the bundle carries as `bundle.sig`.
+/// Like [`write`](fn@write), but adds a signature over [`Inventory::to_json`] as `bundle.sig`.
 pub fn write_signed(
     path: &Path,
     format: ArchiveFormat,
@@ -122,7 +121,7 @@ pub fn write_signed(
     write_supplied(path, format, inventory, signature, &Opener(open), events)
 }
 
-/// As [`write_signed`], from a supply that may have frames already and give up what is written.
+/// Like [`write_signed`], but the supply may have prepared frames and may delete content once it is written.
 pub fn write_supplied(
     path: &Path,
     format: ArchiveFormat,
@@ -153,20 +152,20 @@ pub fn write_supplied(
     result
 }
 
-/// Waits until a bundle is on its medium, name and all.
+/// Waits until a bundle and its directory entry are on the medium.
 pub fn flush(path: &Path) -> Result<(), WriteError> {
     let flushing = disk::sync(path).and_then(|()| sync_folder(path));
     flushing.map_err(|source| WriteError::Io { path: path.to_owned(), source })
 }
 
-/// Where a bundle grows before it gets its name.
+/// Returns the temporary path for a bundle that is being written.
 pub(super) fn part_of(path: &Path) -> PathBuf {
     let mut part = path.as_os_str().to_owned();
     part.push(".part");
     PathBuf::from(part)
 }
 
-/// Makes the renaming itself durable.
+/// Makes the rename durable.
 pub(super) fn sync_folder(path: &Path) -> io::Result<()> {
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
     disk::sync(folder)
@@ -175,16 +174,16 @@ pub(super) fn sync_folder(path: &Path) -> io::Result<()> {
 /// A piece of the file, ready to be written.
 struct FilePiece {
     bytes: Vec<u8>,
-    /// Bytes of tar that it stands for.
+    /// The number of tar bytes that it represents.
     run: u64,
 }
 
-/// Buffers that were written, to be filled again: new ones would have to be cleared by the kernel.
+/// A pool of reusable buffers. The kernel would have to zero new ones.
 #[derive(Default)]
 struct Buffers(Mutex<Vec<Vec<u8>>>);
 
 impl Buffers {
-    /// An empty one, with room for a chunk or its frame.
+    /// Returns an empty buffer with capacity for a chunk or its frame.
     fn take(&self) -> Vec<u8> {
         let used = self.0.lock().ok().and_then(|mut buffers| buffers.pop());
         used.unwrap_or_else(|| Vec::with_capacity(frame::ROOM))
@@ -200,17 +199,17 @@ impl Buffers {
     }
 }
 
-/// A chunk to compress, and where its frame goes.
+/// A chunk to compress, and the channel for its frame.
 struct Chunk {
     bytes: Vec<u8>,
     done: SyncSender<io::Result<FilePiece>>,
 }
 
-/// More threads than this are not fed by one reader.
+/// One reader cannot keep more threads busy.
 pub(super) const MAX_THREADS: usize = 16;
 
-/// Reads, compresses and writes at the same time. Pieces are queued for writing in order before they are compressed,
-/// so the order never depends on which thread is done first.
+/// Reads, compresses and writes concurrently. Pieces are queued for writing before they are compressed, so their order does not depend on
+/// which thread finishes first.
 fn pack_all(
     file: &File,
     format: ArchiveFormat,
@@ -262,7 +261,7 @@ fn compress(format: ArchiveFormat, chunks: &Mutex<Receiver<Chunk>>, buffers: &Bu
             Err(error) => Err(io::Error::new(error.kind(), error.to_string())),
         };
         buffers.give(bytes);
-        // The writer is gone only after an error of its own, which is the one that is reported.
+        // The send fails only if the writer has failed, and that error is reported instead.
         let _ = done.send(packed.map(|()| FilePiece { bytes: frame, run }));
     }
 }
@@ -292,7 +291,7 @@ fn write_in_order(
 /// Why reading stopped.
 enum WriteStop {
     Error(WriteError),
-    /// The writer ended, with an error that says more.
+    /// The writer stopped with a more specific error.
     WriterGone,
 }
 
@@ -302,17 +301,17 @@ impl<E: Into<WriteError>> From<E> for WriteStop {
     }
 }
 
-/// Tells what of each entry is in the file.
+/// Reports how much of each entry has been written.
 struct WriteReporter<'a> {
     watch: Option<&'a dyn WriteWatcher>,
-    /// Those that are not in the file as a whole.
+    /// The entries that are not yet completely written.
     members: slice::Iter<'a, Member>,
-    /// Bytes of the first of them that are.
+    /// Bytes written of the first of these entries.
     run: u64,
 }
 
 impl WriteReporter<'_> {
-    /// A piece stands for `run` bytes of one entry, or of the end.
+    /// Reports a piece with `run` bytes of one entry or of the end marker.
     fn tell(&mut self, run: u64) {
         let (Some(watch), Some(member)) = (self.watch, self.members.as_slice().first()) else { return };
         self.run += run;
@@ -324,7 +323,7 @@ impl WriteReporter<'_> {
     }
 }
 
-/// Cuts entries into pieces and hands them on.
+/// Splits entries into pieces and queues them.
 struct EntryFeeder<'a> {
     format: ArchiveFormat,
     queue: SyncSender<Receiver<io::Result<FilePiece>>>,
@@ -372,7 +371,7 @@ impl EntryFeeder<'_> {
         self.send(chunk, &mut stored)
     }
 
-    /// Frames that were made beforehand go as they are, but for the first, which the header is part of.
+    /// Passes prepared frames through unchanged, except the first, which must include the header.
     fn frames(&mut self, member: &Member, header: &[u8], mut frames: CompressedBlob) -> Result<(), WriteStop> {
         let failed = |source| WriteError::Open { entry: member.path.clone(), source };
         let mut left = member.length() - header.len() as u64;
@@ -394,7 +393,7 @@ impl EntryFeeder<'_> {
         Ok(())
     }
 
-    /// The blocks of zeros that end the archive.
+    /// Writes the zero blocks that end the archive.
     fn end(&mut self) -> Result<(), WriteStop> {
         let mut stored = Some(StoredWriter::new(self.format, END.len() as u64));
         self.send(END.to_vec(), &mut stored)
@@ -413,7 +412,7 @@ impl EntryFeeder<'_> {
         }
     }
 
-    /// The bytes of the file for these of a stored run.
+    /// Adds the framing to these bytes of a stored run.
     fn framed(&self, bytes: Vec<u8>, stored: &mut StoredWriter) -> Vec<u8> {
         if self.format == ArchiveFormat::Tar {
             return bytes;
@@ -425,7 +424,7 @@ impl EntryFeeder<'_> {
     }
 }
 
-/// The content of one entry, measured while it is read.
+/// The content of one entry, counted and hashed while it is read.
 pub(super) struct MeasuredContent {
     source: io::Take<Box<dyn Read + Send>>,
     left: u64,

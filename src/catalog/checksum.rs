@@ -1,12 +1,11 @@
-//! Checksum files as projects publish them.
+//! Parses the checksum files that upstream projects publish.
 
 use crate::digest::Digest;
 
-/// The SHA-256 of `file_name` in a published checksum file.
+/// Returns the SHA-256 of `file_name` from a published checksum file.
 ///
-/// Understands bare hex digits, the lines of coreutils' `sha256sum` (text and binary mode), lists of many files, and
-/// such lists inside an OpenPGP clear-signed message. A file with one digest alone is about the one file it is
-/// beside, whatever name it gives it: builds often name a path of their own there.
+/// Accepts bare hex digits, coreutils `sha256sum` lines (text and binary mode), lists of many files, and such lists in an OpenPGP
+/// clear-signed message. A single digest is used whatever file name it has, because builds often put their own path there.
 pub fn find_checksum(text: &str, file_name: &str) -> Option<Digest> {
     let entries: Vec<(Digest, &str)> = text.split(['\n', '\0']).filter_map(entry).collect();
     if let [(digest, _)] = entries.as_slice() {

@@ -1,20 +1,20 @@
-//! How a bundle is cut into parts, and what their files are called.
+//! Splits a bundle into parts and names their files.
 
 use crate::quantity::bytes;
 
-/// Bytes of a part's header.
+/// Size of a part header in bytes.
 pub const LENGTH: usize = 512;
 
-/// No bundle is cut into more parts: their numbers have three digits.
+/// Maximum number of parts: part numbers have three digits.
 pub const MAX_PARTS: u32 = 999;
 
-/// No bundle has more bytes.
+/// Maximum bundle size in bytes.
 const MOST: u64 = 1 << 50;
 
-/// Shares are whole sectors.
+/// The share size is a multiple of this.
 const SECTOR: u64 = 512;
 
-/// Where a bundle is cut: into shares of the same length, of which the last may be shorter.
+/// How a bundle is split. Each part has one share of the bundle. All shares have the same length, but the last may be shorter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Cut {
     /// Bytes of the bundle.
@@ -23,7 +23,7 @@ pub struct Cut {
     pub share: u64,
 }
 
-/// A size of parts that does not do.
+/// An invalid part size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum CutError {
     #[error("parts of {} are too small: their headers alone have {}", bytes(*.size), bytes(LENGTH as u64))]
@@ -33,8 +33,7 @@ pub enum CutError {
 }
 
 impl Cut {
-    /// Cuts `total` bytes into parts whose files, headers included, are each smaller than `size`: with 4 GiB, files that
-    /// FAT32 can hold.
+    /// Splits `total` bytes so that each part file, including its header, is smaller than `size`. A size of 4 GiB fits FAT32.
     pub fn new(total: u64, size: u64) -> Result<Self, CutError> {
         let share = size.saturating_sub(1 + LENGTH as u64) / SECTOR * SECTOR;
         if share == 0 {
@@ -44,53 +43,53 @@ impl Cut {
         Self::of_shares(total, share).ok_or(CutError::TooMany { size, count })
     }
 
-    /// A cut into shares of this length; `None` where there is no such cut.
+    /// Returns the cut with this share length, or `None` if it is invalid.
     pub(super) fn of_shares(total: u64, share: u64) -> Option<Self> {
         let sectors = share > 0 && share.is_multiple_of(SECTOR);
         ((1..=MOST).contains(&total) && sectors && total.div_ceil(share) <= u64::from(MAX_PARTS))
             .then_some(Self { total, share })
     }
 
-    /// The size that [`Cut::new`] takes for this cut.
+    /// Returns the `size` for which [`Cut::new`] gives this cut.
     pub fn size(self) -> u64 {
         self.share.saturating_add(2 * LENGTH as u64)
     }
 
-    /// How many parts there are.
+    /// Returns the number of parts.
     pub fn count(self) -> u32 {
         // At most MAX_PARTS by construction.
         self.total.div_ceil(self.share) as u32
     }
 
-    /// Offset of the share with this number, from 1.
+    /// Returns the offset of the share with this 1-based index.
     pub fn offset(self, index: u32) -> u64 {
         self.share.saturating_mul(u64::from(index.saturating_sub(1))).min(self.total)
     }
 
-    /// Bytes of the share with this number, from 1.
+    /// Returns the length of the share with this 1-based index.
     pub fn length(self, index: u32) -> u64 {
         self.share.min(self.total - self.offset(index))
     }
 
-    /// Number of the part that holds the byte at `offset`, which is in the bundle.
+    /// Returns the index of the part that contains `offset`, which must be within the bundle.
     pub fn index_at(self, offset: u64) -> u32 {
         (offset / self.share) as u32 + 1
     }
 }
 
-/// Whether a text can be the name of a bundle's file: a name and no path, printable.
+/// Whether `name` is a valid bundle file name: printable, and not a path.
 pub(super) fn is_file_name(name: &str) -> bool {
     let fits = !name.is_empty() && name.len() <= 255 && name != "." && name != "..";
     fits && !name.contains(['/', '\\']) && !name.chars().any(char::is_control)
 }
 
-/// The name of a part's file: `site.tar.gz.003`. All parts have it in the same form, so that they sort by number.
+/// Returns the file name of a part, such as `site.tar.gz.003`. The fixed-width number makes parts sort in order.
 ///
-/// What FAT does not allow in names is replaced (Microsoft, "FAT: General Overview of On-Disk Format", long directory
-/// entries): `"*/:<>?\|` and control characters.
+/// Replaces the characters that FAT forbids (Microsoft, "FAT: General Overview of On-Disk Format", long directory entries): `"*/:<>?\|` and
+/// control characters.
 pub fn file_name(name: &str, index: u32) -> String {
     let allowed = |char: char| if char.is_control() || "\"*/:<>?\\|".contains(char) { '-' } else { char };
-    // FAT counts at most 255 units of UTF-16; the number takes four of them.
+    // FAT allows 255 UTF-16 code units, and the number takes four.
     let mut short = String::new();
     let mut units = 0;
     for char in name.chars().map(allowed) {
@@ -103,7 +102,7 @@ pub fn file_name(name: &str, index: u32) -> String {
     format!("{short}.{index:03}")
 }
 
-/// Numbers as people list them: `2`, `2 and 5`, `1, 2 and 5 to 7`.
+/// Formats a list of numbers: `2`, `2 and 5`, `1, 2 and 5 to 7`.
 pub fn numbers(numbers: &[u32]) -> String {
     let mut runs: Vec<(u32, u32)> = Vec::new();
     for number in numbers {

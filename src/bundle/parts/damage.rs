@@ -1,11 +1,11 @@
-//! What can be wrong with the parts of a bundle, in words that name each by its number.
+//! Errors for missing or damaged parts of a bundle. Messages identify parts by number.
 
 use std::fmt;
 
 use super::cut::numbers;
 use crate::bundle::medium::DamagedPart;
 
-/// A bundle of which not every part is there and whole.
+/// A bundle with missing or damaged parts.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub struct Incomplete {
     /// Name of the bundle's file.
@@ -13,9 +13,9 @@ pub struct Incomplete {
     pub count: u32,
     /// Numbers of the parts that were not found.
     pub missing: Vec<u32>,
-    /// Those that were found and are of no use, without a good copy.
+    /// Damaged parts that have no good copy.
     pub damaged: Vec<DamagedPart>,
-    /// What writes one of these parts again.
+    /// The part size needed to recreate one of these parts.
     pub size: u64,
 }
 
@@ -35,7 +35,7 @@ impl fmt::Display for Incomplete {
 }
 
 impl Incomplete {
-    /// The command that writes these parts again on the connected side.
+    /// Returns the command that recreates these parts on the connected side.
     pub fn remedy(&self) -> String {
         let mut wanted: Vec<u32> =
             self.missing.iter().copied().chain(self.damaged.iter().map(|one| one.index)).collect();
@@ -46,7 +46,7 @@ impl Incomplete {
     }
 }
 
-/// A size as `--size` takes it: `4G`, `700M`, or bytes.
+/// Formats a size for `--size`: `4G`, `700M`, or bytes.
 pub fn size_text(size: u64) -> String {
     for (unit, letter) in [(1u64 << 30, 'G'), (1 << 20, 'M'), (1 << 10, 'K')] {
         if size >= unit && size.is_multiple_of(unit) {

@@ -1,4 +1,4 @@
-//! Finds bundles: files, the parts of one, and directories with either.
+//! Finds bundles in files, sets of parts, and directories.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -13,10 +13,10 @@ use crate::bundle::archive_format::ArchiveFormat;
 use crate::bundle::medium::DamagedPart;
 use crate::disk;
 
-/// No directory of a medium has more entries than are looked at.
+/// Maximum number of directory entries to scan.
 const MAX_ENTRIES: usize = 100_000;
 
-/// Where one bundle lies.
+/// The location of one bundle.
 #[derive(Clone, Debug, PartialEq)]
 pub enum BundleLocation {
     /// In one file.
@@ -24,22 +24,22 @@ pub enum BundleLocation {
     Parts(PartSet),
 }
 
-/// The parts of one bundle, as far as they were found.
+/// The parts of one bundle that were found.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PartSet {
     pub set: PartsHeader,
-    /// Files by the number of the part, each number with all its copies.
+    /// All copies of each part, by part number.
     pub parts: BTreeMap<u32, Vec<(PathBuf, PartHeader)>>,
-    /// What should have been a part of this set and is of no use.
+    /// Files that should be parts of this set but are unusable.
     pub damaged: Vec<DamagedPart>,
 }
 
-/// What was found.
+/// The result of [`find`].
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct FoundParts {
-    /// Bundles, in the order in which they were named.
+    /// The bundles, in argument order.
     pub sources: Vec<BundleLocation>,
-    /// Parts of other bundles that are beside them and were passed over.
+    /// Ignored parts of other bundles in the same directories.
     pub strays: Vec<PathBuf>,
 }
 
@@ -85,10 +85,10 @@ struct Candidate {
     header: Result<PartHeader, HeaderError>,
 }
 
-/// What one of the named paths turned out to be.
+/// The classification of one path argument.
 enum NamedPath {
     Bundle(PathBuf),
-    /// Parts in one directory, of which one file was named or none.
+    /// The parts in one directory, given as the directory or as one of its files.
     Parts {
         folder: PathBuf,
         wanted: Option<PartsHeader>,
@@ -96,8 +96,8 @@ enum NamedPath {
     },
 }
 
-/// Looks at files and directories, in any order: a file that holds a whole bundle; any part of one, whose siblings in the
-/// same directory are then found; a directory with parts. Nothing is changed, so media may be read-only.
+/// Finds the bundles at `paths`, in any order. A path is a bundle file, a directory with parts, or any one part, whose siblings are then
+/// found in its directory. Writes nothing, so the media may be read-only.
 pub fn find(paths: &[PathBuf]) -> Result<FoundParts, FindError> {
     let named = paths.iter().map(|path| look(path)).collect::<Result<Vec<_>, _>>()?;
     let mut wanted: Vec<PartsHeader> = Vec::new();
@@ -111,7 +111,7 @@ pub fn find(paths: &[PathBuf]) -> Result<FoundParts, FindError> {
             want(set);
         }
     }
-    // A directory with parts of one bundle asks for this one; then it decides for directories with several.
+    // A directory with the parts of a single bundle selects that bundle, also in directories that have several.
     for one in &named {
         if let NamedPath::Parts { wanted: None, candidates, .. } = one
             && let [only] = sets(candidates).as_slice()
@@ -168,7 +168,7 @@ fn collect(named: Vec<NamedPath>, wanted: Vec<PartsHeader>) -> FoundParts {
     found
 }
 
-/// Puts a file where it belongs.
+/// Adds a file to its set, or to `strays`.
 fn place(candidate: Candidate, sets: &mut [PartSet], strays: &mut Vec<PathBuf>) {
     let Candidate { path, size, header } = candidate;
     match header {
@@ -185,7 +185,7 @@ fn place(candidate: Candidate, sets: &mut [PartSet], strays: &mut Vec<PathBuf>) 
             }
         }
         Err(error) => {
-            // Only its name says which part it should have been.
+            // Only the file name shows which part this should be.
             let name = path.file_name().map(|name| name.to_string_lossy().into_owned()).unwrap_or_default();
             for one in sets {
                 let numbers = 1..=one.set.cut.count();
@@ -207,7 +207,7 @@ impl PartSet {
         }
     }
 
-    /// Whether all parts are there, as far as their headers say.
+    /// Checks that all parts are present, judging by their headers.
     pub fn check(&self) -> Result<(), Incomplete> {
         let count = self.set.cut.count();
         let lost: Vec<u32> = (1..=count).filter(|index| !self.parts.contains_key(index)).collect();
@@ -221,7 +221,7 @@ impl PartSet {
     }
 }
 
-/// The sets of which a directory has parts, each once, by name.
+/// Returns the distinct sets that the candidates belong to, ordered by name.
 fn sets(candidates: &[Candidate]) -> Vec<PartsHeader> {
     let mut sets: Vec<PartsHeader> = Vec::new();
     for header in candidates.iter().filter_map(|one| one.header.as_ref().ok()) {
@@ -281,7 +281,7 @@ fn look(path: &Path) -> Result<NamedPath, FindError> {
     }
 }
 
-/// The first of the pieces that `split` or 7-Zip made of a bundle, if this file is one of several.
+/// Returns the first piece if this file is one of several that `split` or 7-Zip made from a bundle.
 fn first_piece(path: &Path) -> Option<PathBuf> {
     ArchiveFormat::of_name(Path::new(path.file_stem()?)).ok()?;
     let pairs = [["000", "001"], ["001", "002"], ["00", "01"], ["01", "02"], ["aa", "ab"], ["partaa", "partab"]];
@@ -300,8 +300,7 @@ fn name_of(path: &Path) -> String {
     path.file_name().map(|name| name.to_string_lossy().into_owned()).unwrap_or_default()
 }
 
-/// All parts in a directory, whatever they are called, and the files that are named as bundles are. Directories in it are not
-/// looked into, and what is no regular file is not opened.
+/// Returns all parts in a directory, whatever their names, and the files with bundle names. Does not recurse, and opens only regular files.
 fn scan(folder: &Path) -> Result<(Vec<Candidate>, Vec<PathBuf>), FindError> {
     let io = |path: &Path| {
         let path = path.to_owned();
@@ -317,7 +316,7 @@ fn scan(folder: &Path) -> Result<(Vec<Candidate>, Vec<PathBuf>), FindError> {
     paths.sort();
     let (mut candidates, mut bundles) = (Vec::new(), Vec::new());
     for path in paths {
-        // Another file of the medium that cannot be read is no reason to give up.
+        // Skip unreadable files: they may be unrelated.
         let Ok(metadata) = fs::metadata(&path) else { continue };
         if !metadata.is_file() {
             continue;

@@ -26,20 +26,19 @@ use super::super::archive_format::ArchiveFormat;
 use super::cut::{Cut, LENGTH, MAX_PARTS, is_file_name};
 use crate::digest::Digest;
 
-/// The first bytes of a part. As in PNG, they show whether a transfer took the file for text: 0x89 has the high bit,
-/// and a line feed would have become something else.
+/// The magic number of a part. As in PNG, it detects a text-mode transfer, which would change the high bit of 0x89 or the line feed.
 pub const MAGIC: [u8; 8] = *b"\x89KKPART\n";
 
-/// The number of the format of parts that this `kk` writes.
+/// The part format version that this `kk` writes.
 pub const FORMAT: u32 = 1;
 
-/// Where the checksum of the header lies.
+/// Offset of the header checksum.
 const CHECKED: usize = 480;
 
-/// What a part says about itself.
+/// The header of a part.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartHeader {
-    /// Number of the part, from 1.
+    /// The 1-based part number.
     pub index: u32,
     /// SHA-256 of the part's share.
     pub sha256: [u8; 32],
@@ -49,7 +48,7 @@ pub struct PartHeader {
     pub set: PartsHeader,
 }
 
-/// What all parts of one bundle have in common. Parts belong together when all of it is the same.
+/// The header fields shared by all parts of a bundle. Parts belong to the same set if all these fields match.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PartsHeader {
     /// See [`set_of`].
@@ -63,7 +62,7 @@ pub struct PartsHeader {
     pub name: String,
 }
 
-/// Why bytes are not the header of a part.
+/// An invalid part header.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum HeaderError {
     #[error("it is not a part of a bundle")]
@@ -76,8 +75,8 @@ pub enum HeaderError {
     Contradiction { what: &'static str },
 }
 
-/// The identity of a set: SHA-256 over what the bytes of all its parts follow from. A bundle that was signed again, or cut
-/// to another size, has parts of another set.
+/// Returns the ID of a set: a SHA-256 over everything that determines the bytes of its parts. Signing a bundle again or changing the part
+/// size gives a different set.
 pub fn set_of(bundle: &[u8; 32], signature: Option<&[u8]>, format: ArchiveFormat, cut: Cut) -> [u8; 32] {
     let mut text = Vec::from(*b"kk parts 1\n");
     text.extend(bundle);
@@ -116,7 +115,7 @@ impl PartHeader {
         self.length().saturating_add(LENGTH as u64)
     }
 
-    /// The bytes before the part's share.
+    /// Serializes the header.
     pub fn to_bytes(&self) -> [u8; LENGTH] {
         let mut bytes = [0u8; LENGTH];
         let mut at = 0;
@@ -135,7 +134,7 @@ impl PartHeader {
         for digest in [&set.id, &set.bundle, &self.sha256, &self.blake3] {
             put(digest);
         }
-        // Names are checked when a set is made: 255 bytes at most.
+        // Names are limited to 255 bytes when a set is created.
         let name = &set.name.as_bytes()[..set.name.len().min(255)];
         put(&[name.len() as u8]);
         put(name);
@@ -144,14 +143,13 @@ impl PartHeader {
         bytes
     }
 
-    /// Reads the header from the first bytes of a file, of which nothing is known. Every bit of it is checked: what is
-    /// accepted is exactly what [`PartHeader::to_bytes`] writes.
+    /// Parses the header from the first bytes of an untrusted file. Accepts exactly what [`PartHeader::to_bytes`] writes.
     pub fn parse(bytes: &[u8]) -> Result<Self, HeaderError> {
         let Some(bytes) = bytes.first_chunk::<LENGTH>() else {
             return Err(if bytes.starts_with(&MAGIC) { HeaderError::Damaged } else { HeaderError::NotAPart });
         };
         if !bytes.starts_with(&MAGIC) {
-            // One flipped bit in the magic number does not make it another kind of file.
+            // A flipped bit in the magic number means a damaged part, not a different file type.
             return Err(if checksum_fits_with_magic(bytes) { HeaderError::Damaged } else { HeaderError::NotAPart });
         }
         if blake3::hash(&bytes[..CHECKED]) != *bytes[CHECKED..].first_chunk::<32>().unwrap_or(&[0; 32]) {
@@ -184,7 +182,7 @@ impl PartHeader {
     }
 }
 
-/// Whether the checksum is right once the magic number is put back.
+/// Whether the checksum matches after restoring the magic number.
 fn checksum_fits_with_magic(bytes: &[u8; LENGTH]) -> bool {
     let mut mended = *bytes;
     mended[..MAGIC.len()].copy_from_slice(&MAGIC);
@@ -216,7 +214,7 @@ mod tests {
         PartHeader { index: 3, sha256: [1; 32], blake3: [2; 32], set }
     }
 
-    /// With the checksum put right, as a hostile hand would.
+    /// Recomputes the checksum, as an attacker would.
     fn sealed(mut bytes: [u8; LENGTH]) -> [u8; LENGTH] {
         let checksum = blake3::hash(&bytes[..CHECKED]);
         bytes[CHECKED..].copy_from_slice(checksum.as_bytes());

@@ -1,4 +1,4 @@
-//! Makes one file of the parts of a bundle again.
+//! Joins the parts of a bundle into one file.
 
 use std::fs::{self, File};
 use std::io;
@@ -15,23 +15,23 @@ use crate::bundle::{Bundle, OpenError, VerifyDepth, VerifyError};
 use crate::disk::{self, FileAccess};
 use crate::event::{Event, Events};
 
-/// Why parts were not joined. The file that was begun is removed.
+/// An error while joining parts. The partial output is removed.
 #[derive(Debug, thiserror::Error)]
 pub enum JoinError {
     #[error(transparent)]
     Incomplete(#[from] Incomplete),
     #[error("{} cannot be written: {source}", path.display())]
     Write { path: PathBuf, source: io::Error },
-    /// Each part has the checksum in its header, and together they are no bundle: a header was made to fit.
+    /// Each part matches its header checksum, but together they are not a bundle: a header was forged.
     #[error("the parts do not make the bundle that their headers name: {0}")]
     Open(Box<OpenError>),
     #[error(transparent)]
     Damaged(Box<VerifyError>),
 }
 
-/// Joins a complete set to `path`, by way of `<path>.part`, and flushes it to the medium. Each part is checked against
-/// its checksum while it is copied; where one is damaged, the next copy of it is tried, and all without a good copy
-/// are named at once. What was joined is proven by its inventory before it takes its place.
+/// Joins a complete set into `path` via `<path>.part`, and flushes it. Checks each part against its checksum while copying, and tries the
+/// next copy of a damaged part. Reports all parts without a good copy together. Verifies the result against its inventory before renaming
+/// it.
 pub fn join(parts: &PartSet, path: &Path, events: &Events) -> Result<(), JoinError> {
     parts.check()?;
     let mut part = path.as_os_str().to_owned();
@@ -97,7 +97,7 @@ enum FailedSide {
     Write(io::Error),
 }
 
-/// Copies one part's share to its place; says whether it was whole.
+/// Copies one part's share to its offset. Returns whether the share was intact.
 fn copy(from: &Path, header: &PartHeader, to: &File, events: &Events) -> Result<bool, FailedSide> {
     let source = disk::open(from).map_err(FailedSide::Read)?;
     let mut hasher = blake3::Hasher::new();

@@ -1,4 +1,4 @@
-//! The parts of a bundle, read as if they were one file.
+//! Reads the parts of a bundle as if they were one file.
 
 use std::fs::File;
 use std::io;
@@ -17,20 +17,20 @@ use crate::bundle::verify::VerifyDepth;
 use crate::disk;
 use crate::event::{Event, Events, silent};
 
-/// The parts of one bundle where they are. Each is opened when its first byte is asked for.
+/// Reads the parts of one bundle in place. Each part is opened on first use.
 pub struct PartsMedium {
     set: PartsHeader,
-    /// By number.
+    /// Ordered by part number.
     parts: Vec<PartCopies>,
 }
 
-/// One part in all its copies, of which one is read.
+/// All copies of one part. One of them is in use.
 struct PartCopies {
     copies: Vec<Copied>,
     used: AtomicUsize,
 }
 
-/// One file.
+/// One copy of a part.
 struct Copied {
     path: PathBuf,
     header: PartHeader,
@@ -38,7 +38,7 @@ struct Copied {
 }
 
 impl PartsMedium {
-    /// The medium of a complete set.
+    /// Creates the medium. Fails if the set is incomplete.
     pub fn new(found: PartSet) -> Result<Self, Incomplete> {
         found.check()?;
         let parts = found.parts.into_values().map(|copies| {
@@ -53,7 +53,7 @@ impl PartsMedium {
         &self.set
     }
 
-    /// Reads within the part with this number, from the copy in use; one that cannot be read gives way to the next.
+    /// Reads from the current copy of this part. On a read error, falls back to the next copy.
     fn read_part(&self, index: u32, buffer: &mut [u8], at: u64) -> io::Result<usize> {
         let Some(part) = self.parts.get(index as usize - 1) else { return Ok(0) };
         loop {
@@ -74,7 +74,7 @@ impl PartsMedium {
         }
     }
 
-    /// Looks for a copy of this part that has the checksum in its header.
+    /// Looks for a copy of this part that matches its header checksum.
     fn recheck_part(&self, index: u32, part: &PartCopies, recheck: &mut Recheck) {
         let used = part.used.load(Ordering::Relaxed);
         let order = (used..part.copies.len()).chain(0..used);
@@ -109,7 +109,7 @@ impl Copied {
     }
 }
 
-/// Whether a part has the checksum in its header; with [`VerifyDepth::Sha256`] both of them.
+/// Whether a part matches the checksum in its header. [`VerifyDepth::Sha256`] checks both checksums.
 pub fn is_whole(path: &Path, header: &PartHeader, depth: VerifyDepth, events: &Events) -> io::Result<bool> {
     let file = disk::open(path)?;
     let (mut blake3, mut sha256) = (blake3::Hasher::new(), ring::digest::Context::new(&ring::digest::SHA256));
@@ -125,7 +125,7 @@ pub fn is_whole(path: &Path, header: &PartHeader, depth: VerifyDepth, events: &E
     Ok(sha256_fits && *blake3.finalize().as_bytes() == header.blake3)
 }
 
-/// Reads a part's share from its first byte to its last, in pieces of at most 1 MiB.
+/// Reads a part's whole share in pieces of at most 1 MiB.
 pub(super) fn each_piece(file: &File, length: u64, mut piece: impl FnMut(&[u8]) -> io::Result<()>) -> io::Result<()> {
     let mut buffer = vec![0u8; length.min(1 << 20) as usize];
     let mut at = 0;

@@ -1,4 +1,4 @@
-//! Makes one part of a bundle.
+//! Writes one part of a bundle.
 
 use std::fs::{self, File};
 use std::io;
@@ -14,10 +14,10 @@ use crate::digest::{Hasher, Measured};
 use crate::disk::{self, FileAccess};
 use crate::event::{Event, Events};
 
-/// Bytes that are read at once; a few such pieces are under way.
+/// The read size. A few such pieces are in flight at a time.
 const PIECE: usize = 1 << 20;
 
-/// Why a part was not written. The file that was begun is removed.
+/// An error while writing a part. The partial output is removed.
 #[derive(Debug, thiserror::Error)]
 pub enum PartWriteError {
     #[error("{} cannot be written: {source}", path.display())]
@@ -26,8 +26,8 @@ pub enum PartWriteError {
     Read { offset: u64, source: io::Error },
 }
 
-/// Writes the part with this number to `path`, by way of `<path>.new`, and flushes it to the medium. Its share is read
-/// once: the header, whose digests are known at the end, is written last.
+/// Writes the part with this number to `path` via `<path>.new`, and flushes it. Reads the share once, and writes the header last because it
+/// contains the digests.
 pub fn write(
     medium: &dyn Medium,
     set: &PartsHeader,
@@ -65,7 +65,7 @@ fn write_new(
     file.write_all_at(&header.to_bytes(), 0).and_then(|()| file.sync_all()).map_err(failed)
 }
 
-/// Copies the share to its place behind the header; hashing runs beside reading and writing.
+/// Copies the share to its offset after the header. Hashing runs in parallel with the I/O.
 fn copy_share(
     medium: &dyn Medium,
     set: &PartsHeader,

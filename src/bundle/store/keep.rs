@@ -1,4 +1,4 @@
-//! Which bundles a store keeps, and what is left over when one is not kept any longer.
+//! Tracks the bundles that a store keeps, and prunes content that is no longer needed.
 
 use std::collections::{BTreeMap, HashSet};
 use std::fs;
@@ -15,13 +15,13 @@ use crate::bundle::layout;
 use crate::digest::Digest;
 use crate::disk::{self, FileAccess};
 
-/// A bundle that a store holds whole.
+/// A bundle whose complete content is in the store.
 #[derive(Clone, Debug)]
 pub struct StoredBundle {
-    /// Digest of the whole inventory.
+    /// Digest of the full inventory.
     pub digest: Digest,
     pub inventory: Inventory,
-    /// When it was imported last.
+    /// Time of the last import.
     pub imported: SystemTime,
 }
 
@@ -30,12 +30,12 @@ pub struct StoredBundle {
 pub struct PrunedStore {
     pub bundles: usize,
     pub contents: usize,
-    /// Bytes of these contents.
+    /// Total size of the removed content in bytes.
     pub bytes: u64,
 }
 
 impl Store {
-    /// The kept bundles, the one that was imported last at the end.
+    /// Returns the kept bundles, the most recently imported last.
     pub fn kept(&self) -> Result<Vec<StoredBundle>, StoreError> {
         let folder = self.bundles();
         let mut kept = Vec::new();
@@ -49,7 +49,7 @@ impl Store {
         Ok(kept)
     }
 
-    /// Records that all contents of this inventory are here, as the bundle that was imported last.
+    /// Records that the store has all content of this inventory, and marks it as the most recent import.
     pub fn keep(&self, inventory: &Inventory) -> Result<Digest, StoreError> {
         let whole = inventory.whole();
         let folder = self.bundles();
@@ -61,16 +61,15 @@ impl Store {
         Ok(digest)
     }
 
-    /// Removes bundles, and the contents that no other bundle needs. What an import that is at work has put meanwhile
-    /// looks unneeded too: let none run beside this.
+    /// Removes bundles and the content that no other bundle needs. Must not run during an import, whose new content would look unused.
     pub fn prune(&self, remove: &[Digest]) -> Result<PrunedStore, StoreError> {
         let (gone, stays): (Vec<_>, Vec<_>) = self.kept()?.into_iter().partition(|kept| remove.contains(&kept.digest));
         let mut pruned = PrunedStore { bundles: gone.len(), ..PrunedStore::default() };
-        // Inventories first: one that is there is a promise that its contents are.
+        // Remove inventories first: an existing inventory guarantees that its content exists.
         for kept in gone {
             let path = self.bundles().join(format!("{}.json", kept.digest.hex()));
             fs::remove_file(&path).map_err(StoreError::io(&path))?;
-            // It is there only where an installation was made from the store.
+            // The front exists only if the store was used for an installation.
             let _ = fs::remove_file(self.front(&kept.digest));
         }
         self.write_index()?;
@@ -91,8 +90,7 @@ impl Store {
         Ok(pruned)
     }
 
-    /// `index.json` with the images of all kept bundles. Where two have an image of the same name, it is that of the
-    /// bundle that was imported last.
+    /// Writes `index.json` with the images of all kept bundles. If two have an image of the same name, the most recent import wins.
     fn write_index(&self) -> Result<(), StoreError> {
         let path = self.root().join("index.json");
         let broken = |error: serde_json::Error| StoreError::io(&path)(error.into());
@@ -113,7 +111,7 @@ impl Store {
     }
 }
 
-/// An inventory of the store is as hostile as a bundle's: somebody else may have been at the disk.
+/// Reads an inventory of the store. It is as untrusted as a bundle's, because the disk may have been tampered with.
 fn read(path: &Path, digest: Digest) -> Result<StoredBundle, StoreError> {
     let damaged = |reason: String| StoreError::Inventory { path: path.to_owned(), reason };
     let file = disk::open(path).map_err(StoreError::io(path))?;

@@ -52,7 +52,7 @@ impl StoreError {
 const OCI_LAYOUT: &[u8] = br#"{"imageLayoutVersion":"1.0.0"}"#;
 
 impl Store {
-    /// The store in this directory, if there is one.
+    /// Opens the existing store in this directory.
     pub fn open(root: &Path) -> Result<Self, StoreError> {
         let store = Self { root: root.to_owned() };
         match fs::metadata(root.join("oci-layout")) {
@@ -64,7 +64,7 @@ impl Store {
         }
     }
 
-    /// Opens the store at this directory, and makes it where it is not there. A directory that holds other things is not taken for one.
+    /// Opens the store in this directory, creating it if needed. Rejects a directory with unrelated content.
     pub fn make(root: &Path) -> Result<Self, StoreError> {
         match Self::open(root) {
             Err(StoreError::NotAStore { path }) => {
@@ -99,7 +99,7 @@ impl Store {
         self.root.join("bundles")
     }
 
-    /// Where a bundle lies that holds nothing but what this store needs to stand in for the kept one of this digest.
+    /// Returns the path of a stub bundle with only what the store needs to stand in for the kept bundle with this digest.
     pub fn front(&self, digest: &Digest) -> PathBuf {
         self.bundles().join(format!("{}.tar", digest.hex()))
     }
@@ -108,7 +108,7 @@ impl Store {
         self.blobs().join(digest.hex())
     }
 
-    /// Whether the content is there in its size. Whether its bytes are right, [`ContentHolder::holds`] says.
+    /// Whether the content exists with the right size. [`ContentHolder::holds`] also verifies its bytes.
     pub fn has(&self, content: &ExpectedContent) -> bool {
         fs::symlink_metadata(self.blob(&content.sha256))
             .is_ok_and(|found| found.is_file() && found.len() == content.size)

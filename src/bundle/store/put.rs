@@ -1,4 +1,4 @@
-//! Putting contents into a store: whole or not at all.
+//! Adds content to a store atomically.
 
 use std::fs::{self, File};
 use std::io::{self, Read};
@@ -10,20 +10,20 @@ use crate::bundle::content::{ContentHolder, ExpectedContent};
 use crate::digest::Hasher;
 use crate::disk::{self, FileAccess};
 
-/// What became of a content.
+/// The result of [`Store::put`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PutOutcome {
-    /// It was there already, every byte of it.
+    /// The store already had the content, intact.
     Found,
     Written,
 }
 
 impl Store {
-    /// Puts a content in its place, checked against both of its digests while it is written: the store's names are SHA-256
-    /// digests, and a bundle that lies about them would spoil what a later one relies upon. What is there is read and left;
-    /// of one that was half written when `kk` was killed, what is right already is not written again.
+    /// Adds content, checking both digests while writing. The store names files by SHA-256, so a bundle with a false digest would corrupt
+    /// content that later bundles rely on. Existing content is verified and kept. If a killed run left a partial file, its correct bytes
+    /// are not written again.
     ///
-    /// Nothing is flushed to the disk; see [`Store::flush`]. One caller at a time may put the same content.
+    /// Does not flush; see [`Store::flush`]. Only one caller at a time may add the same content.
     pub fn put(&self, content: &ExpectedContent, entry: &str, reader: &mut dyn Read) -> Result<PutOutcome, StoreError> {
         if self.holds(content) {
             return Ok(PutOutcome::Found);
@@ -68,7 +68,7 @@ impl Store {
         file.end().map_err(StoreError::io(new))
     }
 
-    /// Flushes all that was put to the disk, files before the directories that name them.
+    /// Flushes the added content to disk: files first, then their directories.
     pub fn flush(&self, contents: &[ExpectedContent]) -> Result<(), StoreError> {
         for content in contents {
             let path = self.blob(&content.sha256);
@@ -84,7 +84,7 @@ impl Store {
 /// A file that may be half written already.
 struct PartialEntry {
     file: File,
-    /// Bytes that were there.
+    /// The size of the file when it was opened.
     there: u64,
     at: u64,
 }
@@ -95,7 +95,7 @@ impl PartialEntry {
         Ok(Self { file, there, at: 0 })
     }
 
-    /// Makes the next bytes these, and writes them only where they are others.
+    /// Writes the next bytes, unless the file already has them.
     fn write(&mut self, bytes: &[u8]) -> io::Result<()> {
         let end = self.at + bytes.len() as u64;
         if end > self.there || !self.is_there(bytes)? {
@@ -111,13 +111,13 @@ impl PartialEntry {
         Ok(found == bytes)
     }
 
-    /// What lay behind the last byte is cut off.
+    /// Truncates the file after the last byte.
     fn end(self) -> io::Result<()> {
         if self.there > self.at { self.file.set_len(self.at) } else { Ok(()) }
     }
 }
 
-/// The name under which a file is written before it is whole.
+/// Returns the temporary name for a file that is being written.
 fn beside(place: &Path) -> PathBuf {
     let mut new = place.as_os_str().to_owned();
     new.push(".new");

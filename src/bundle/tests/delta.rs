@@ -1,4 +1,4 @@
-//! Delta bundles: what they leave out is read from who holds it, and believed no more than they are.
+//! Delta bundles: omitted content is read from a holder and verified like the bundle's own.
 
 use std::fs;
 use std::io::Read;
@@ -12,7 +12,7 @@ use super::super::{ArchiveFormat, Bundle, ContentHolder, ExpectedContent, Verifi
 use super::{prove, write_sample};
 use crate::event::silent;
 
-/// The whole sample, and a delta of it without the layer and without kubeadm.
+/// Returns the full sample, and a delta of it without the layer and kubeadm.
 fn whole_and_delta(folder: &TempDir, format: ArchiveFormat) -> (Bundle<Verified>, Bundle<Verified>) {
     let sample = sample::sample();
     let (path, _) = write_sample(&sample, folder, format);
@@ -26,7 +26,7 @@ fn whole_and_delta(folder: &TempDir, format: ArchiveFormat) -> (Bundle<Verified>
     let other = TempDir::new_in(folder.path()).unwrap();
     let (path, _) = write_sample(&delta, &other, format);
     let delta = prove(&path, VerifyDepth::Blake3).unwrap();
-    // Kept until the directory itself goes.
+    // Removed together with the parent directory.
     let _ = other.keep();
     (whole, delta)
 }
@@ -96,7 +96,7 @@ fn a_store_that_has_other_bytes_is_not_believed() {
     let mut reader = backed.open_blob(&absent[0].sha256).unwrap();
     let error = reader.read_to_end(&mut Vec::new()).unwrap_err();
     assert!(error.to_string().contains("is not what it was"), "{error}");
-    // And it is fixed by the next import.
+    // The next import repairs it.
     let mut good = whole.open_blob(&absent[0].sha256).unwrap();
     assert_eq!(store.put(&absent[0], "layer", &mut good).unwrap(), PutOutcome::Written);
     assert!(store.holds(&absent[0]));
@@ -112,7 +112,7 @@ fn nothing_gets_into_a_store_under_a_name_that_is_not_its_own() {
         hasher.update(bytes);
         hasher.finish()
     };
-    // An inventory that gives the evil bytes' BLAKE3 digest beside the good ones' SHA-256 digest.
+    // An inventory with the BLAKE3 digest of the malicious bytes and the SHA-256 digest of the good ones.
     let lie = ExpectedContent { sha256: of(&good).sha256, blake3: of(&evil).blake3, size: 10 };
     assert!(store.put(&lie, "layer", &mut evil.as_slice()).is_err());
     assert!(!store.has(&lie));

@@ -33,7 +33,7 @@ impl Medium for Changed {
     }
 }
 
-/// Two small entries of each form are enough: every kind of byte is among them.
+/// Two small entries of each form cover every kind of byte.
 fn small() -> sample::SampleBundle {
     let mut sample = sample::empty();
     sample.image("a.b/c:1", b"\x1f\x8b layer");
@@ -44,7 +44,7 @@ fn small() -> sample::SampleBundle {
     sample
 }
 
-/// Changes bytes of a small bundle of each format by each of the masks that `masks` gives for their offsets.
+/// Applies each mask that `masks` returns for an offset to a small bundle of each format.
 fn all_found(masks: impl Fn(usize) -> Vec<u8>) {
     let folder = TempDir::new().unwrap();
     for format in ArchiveFormat::ALL {
@@ -137,7 +137,7 @@ proptest! {
     }
 }
 
-/// Changes the last byte of each needle where it is in the file.
+/// Changes the last byte of each needle in the file.
 fn damage(path: &Path, needles: &[&[u8]]) {
     let mut bytes = fs::read(path).unwrap();
     for needle in needles {

@@ -1,4 +1,4 @@
-//! Files that people take for bundles.
+//! Files that users mistake for bundles.
 
 use std::fs;
 use std::io::Write;

@@ -11,7 +11,7 @@ use super::super::sample::{self, SampleBundle};
 use super::super::{ArchiveFormat, VerifyDepth};
 use super::{Refused, prove};
 
-/// One entry of a tar that is made by hand.
+/// One entry of a handmade tar.
 type Made = (TarHeader, Vec<u8>);
 
 /// The entries of the sample as the writer would write them.
@@ -37,7 +37,7 @@ fn tar(entries: &[Made]) -> Vec<u8> {
     out
 }
 
-/// What is said of a tar of these entries.
+/// Returns the error for a tar of these entries.
 fn verdict(entries: &[Made]) -> String {
     verdict_of_bytes(&tar(entries))
 }
@@ -62,7 +62,7 @@ fn start() -> (SampleBundle, Vec<Made>) {
     (sample, entries)
 }
 
-/// The entries with a changed `bundle.json` and its right checksum.
+/// Returns the entries with a modified `bundle.json` and a matching checksum.
 fn with_json(json: &[u8]) -> Vec<Made> {
     let (_, mut entries) = start();
     for (index, member) in layout::front(json, None).iter().enumerate() {
@@ -72,7 +72,7 @@ fn with_json(json: &[u8]) -> Vec<Made> {
     entries
 }
 
-/// The header with another type and the right checksum.
+/// Returns the header with another type and a matching checksum.
 fn retyped(mut header: TarHeader, kind: u8) -> TarHeader {
     header[156] = kind;
     header[148..156].fill(b' ');

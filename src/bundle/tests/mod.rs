@@ -1,4 +1,4 @@
-//! What must hold of a bundle as a whole: written, read back, damaged, and given to stock tools.
+//! Tests of whole bundles: writing, reading back, damage, and compatibility with standard tools.
 
 mod delta;
 mod flipped;

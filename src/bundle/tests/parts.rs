@@ -1,4 +1,4 @@
-//! Bundles in parts: read where they are, joined, damaged, incomplete.
+//! Bundles in parts: read in place, joined, damaged and incomplete.
 
 use std::fs;
 use std::io::Read;
@@ -13,7 +13,7 @@ use super::{Refused, write_sample};
 use crate::digest::Digest;
 use crate::event::silent;
 
-/// Parts of this size give a dozen of the sample.
+/// This part size splits the sample into a dozen parts.
 const SIZE: u64 = 1025;
 
 fn small() -> sample::SampleBundle {
@@ -25,7 +25,7 @@ fn small() -> sample::SampleBundle {
     sample
 }
 
-/// Cuts the bundle into parts of `size`, into this directory.
+/// Splits the bundle into parts of `size` in this directory.
 fn split(bundle: &Path, size: u64, folder: &Path) -> Vec<PathBuf> {
     let opened = Bundle::open(bundle).unwrap();
     let cut = Cut::new(opened.size(), size).unwrap();
@@ -130,7 +130,7 @@ fn missing_parts_are_named_by_number() {
 fn parts_of_other_bundles_are_passed_over_or_asked_about() {
     let (folder, bundle, parts) = cut_sample(ArchiveFormat::TarGz, SIZE);
     let media = folder.path().join("media");
-    // The same bundle cut otherwise is another set, and so is the one of last month.
+    // The same bundle split differently is another set, and so is last month's bundle.
     let renamed = folder.path().join("last-month.tar.gz");
     fs::copy(&bundle, &renamed).unwrap();
     let strays = split(&renamed, 2049, &media);
@@ -143,7 +143,7 @@ fn parts_of_other_bundles_are_passed_over_or_asked_about() {
         error.contains("contains several bundles: ") && error.contains("last-month.tar.gz, sample.tar.gz"),
         "{error}"
     );
-    // A directory with parts of one alone decides.
+    // A directory with the parts of a single bundle selects that bundle.
     let other = folder.path().join("other");
     fs::create_dir(&other).unwrap();
     fs::rename(&parts[0], other.join("sample.tar.gz.001")).unwrap();
@@ -178,7 +178,7 @@ fn flip(path: &Path, at: usize) {
     file.write_all_at(&[byte[0] ^ 1 << (at % 8)], at as u64).unwrap();
 }
 
-/// Flips one bit at each of these places of each part, one at a time.
+/// Flips one bit at each of these offsets in each part, one at a time.
 fn all_found(format: ArchiveFormat, places: impl Fn(&usize) -> bool) {
     let (folder, _, parts) = cut_sample(format, 4097);
     let media = folder.path().join("media");
@@ -204,7 +204,7 @@ fn all_found(format: ArchiveFormat, places: impl Fn(&usize) -> bool) {
 
 #[test]
 fn every_flipped_byte_of_headers_is_found_and_its_part_named() {
-    // Each byte of what follows is found as in a bundle in one piece; here some are tried for the part's number.
+    // Damage after the header is detected as in a single-file bundle. Sample some offsets to check the reported part number.
     for format in ArchiveFormat::ALL {
         all_found(format, |at| *at < 512 || at % 61 == 0);
     }
@@ -232,7 +232,7 @@ fn a_header_that_lies_about_its_bundle_is_refused() {
     assert!(matches!(error, Refused::Open(OpenError::OtherBundle { .. })), "{error}");
 }
 
-/// Whoever replaces a share can replace the checksums in its header too; the inventory knows better.
+/// An attacker who replaces a share can also replace its header checksums, but the inventory detects the change.
 #[test]
 fn parts_whose_headers_were_made_to_fit_are_not_joined() {
     for (at, bytes) in [(3, 700), (0, 600)] {

@@ -53,7 +53,7 @@ fn same_back(sample: &SampleBundle, format: ArchiveFormat) {
     }
 }
 
-/// Places in a content: its ends, and those of blocks and chunks.
+/// Returns test offsets in the content: its ends, and block and chunk boundaries.
 fn offsets(size: u64) -> Vec<u64> {
     let ends = [0, 65535 - 512, (128 << 10) - 512, (1 << 20) - 512, 2 * 65535 - 512, size / 2, size];
     let mut offsets: Vec<u64> = ends.into_iter().flat_map(|end| [end.saturating_sub(1), end, end + 1]).collect();
@@ -179,7 +179,7 @@ fn progress_adds_up() {
     }
 }
 
-/// Writes the sample with this content for `manifest.yaml` and returns the refusal.
+/// Writes the sample with this content for `manifest.yaml` and returns the error.
 fn refusal(content: Option<&'static [u8]>) -> WriteError {
     let sample = sample::sample();
     let folder = TempDir::new().unwrap();

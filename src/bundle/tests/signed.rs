@@ -25,14 +25,14 @@ fn signing_later_gives_the_bytes_of_signing_at_once() {
         let unsigned = written(&folder, &name("later"), None);
         let before = fs::read(&unsigned).unwrap();
 
-        // Beside it, and the bundle itself stays.
+        // Sign to another path. The source stays unchanged.
         let beside = folder.path().join(name("beside"));
         let size = sign(&Bundle::open(&unsigned).unwrap(), first, &beside, &silent()).unwrap();
         assert_eq!(size, at_once.len() as u64);
         assert!(fs::read(&beside).unwrap() == at_once, "{format}");
         assert!(fs::read(&unsigned).unwrap() == before, "{format}");
 
-        // In its place, and in the place of another signature.
+        // Sign in place, and replace an existing signature.
         sign(&Bundle::open(&unsigned).unwrap(), &second, &unsigned, &silent()).unwrap();
         let signed = Bundle::open(&unsigned).unwrap();
         assert_eq!(signed.signature(), Some(second.as_slice()));
@@ -58,7 +58,7 @@ fn no_signature_is_larger_than_a_reader_takes() {
 fn the_signature_is_asked_before_the_inventory_is_read() {
     let folder = TempDir::new().unwrap();
     let path = written(&folder, "x.tar", None);
-    // An inventory of another format, which would be refused with another word.
+    // An inventory of another format, which would be rejected with a different message.
     let json = b"{\"format\": 2}\n";
     let mut bytes = Vec::new();
     for member in super::super::layout::front(json, None) {
@@ -76,7 +76,7 @@ fn the_signature_is_asked_before_the_inventory_is_read() {
     assert!(matches!(refused, Err(OpenError::Signature { .. })));
 }
 
-/// A bundle that is damaged, before it is opened or after: it is left as it is, and nothing signed comes of it.
+/// A bundle damaged before or after it is opened stays unchanged, and no signed output is written.
 #[test]
 fn what_is_damaged_is_never_signed() {
     let folder = TempDir::new().unwrap();
@@ -89,7 +89,7 @@ fn what_is_damaged_is_never_signed() {
         for at in [behind_the_front + 600, whole.len() / 2, whole.len() - 700] {
             let mut bytes = whole.clone();
             bytes[at] ^= 1;
-            // Written over in place: the open bundle has the same file, and its inventory is right.
+            // Overwrite in place, so that the open bundle keeps the same file and a valid inventory.
             fs::write(&path, &bytes).unwrap();
             for output in [&output, &path] {
                 let opened_before = sign(&bundle, b"signature", output, &silent());

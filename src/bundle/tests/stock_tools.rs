@@ -11,7 +11,7 @@ use super::super::{ArchiveFormat, Bundle, VerifyDepth, sample};
 use super::{prove, write_sample};
 use crate::event::silent;
 
-/// Runs a command that must succeed without a word of warning, and returns its output.
+/// Runs a command that must succeed without warnings, and returns its output.
 fn run(program: &str, arguments: &[&str], folder: &Path) -> String {
     let output = Command::new(program).args(arguments).current_dir(folder).output().unwrap();
     let errors = String::from_utf8_lossy(&output.stderr);
@@ -123,7 +123,7 @@ fn entries_above_8_gib_are_carried() {
     }
 }
 
-/// Lets bytes be copied into a hasher.
+/// Adapts a hasher to `Write`.
 fn hasher_of(hasher: &mut crate::digest::Hasher) -> impl Write + '_ {
     struct Into<'a>(&'a mut crate::digest::Hasher);
     impl Write for Into<'_> {
@@ -138,7 +138,7 @@ fn hasher_of(hasher: &mut crate::digest::Hasher) -> impl Write + '_ {
     Into(hasher)
 }
 
-/// A containerd of our own, in a directory of its own.
+/// A private containerd instance in its own directory.
 struct Containerd {
     process: std::process::Child,
     folder: TempDir,
