@@ -1,7 +1,7 @@
-//! `--debug` and `--log-level`: a file with what `kk` does on each host and asks of each server, line by line, with times.
+//! `--debug` and `--log-level`: a timestamped log file of what `kk` does on each host and requests from each server.
 //!
-//! Lines come through the macros of the `log` crate, from `kk`'s own modules alone: what libraries say of a connection may hold
-//! passwords. They name steps, parts, paths and addresses, never the content of a file or a script, and are redacted all the same.
+//! Only `log` records from `kk`'s own modules are written, because library logs of a connection may contain passwords. Lines name steps,
+//! parts, paths and addresses, never the content of a file or script. They are redacted anyway.
 
 use std::fs::File;
 use std::io::{self, Write};
@@ -23,14 +23,11 @@ struct DebugLog(Mutex<LogFile>);
 struct LogFile {
     path: PathBuf,
     file: File,
-    /// Whether it is beside the journal of a run.
+    /// Whether the file has been moved next to the journal of a run.
     settled: bool,
 }
 
-/// Creates the file in this directory, and has all lines up to this level go there from now on.
-///
-/// # Errors
-/// The directory cannot be written to.
+/// Creates the log file in this directory and starts logging up to `level`. Fails if the directory is not writable.
 pub fn begin(folder: &Path, level: LevelFilter) -> io::Result<()> {
     let format = format_description!("[year][month][day]-[hour][minute][second]");
     let time = OffsetDateTime::now_utc().format(format).unwrap_or_default();
@@ -43,7 +40,8 @@ pub fn begin(folder: &Path, level: LevelFilter) -> io::Result<()> {
     Ok(())
 }
 
-/// Moves the file beside the journal of the first run: `0007.log` to `0007.jsonl`. Where that is on another disk, it stays.
+/// Moves the log next to the journal of the first run, as `0007.log` for `0007.jsonl`. Leaves it in place if the journal is on another
+/// disk.
 pub fn settle(journal: &Path) {
     let Some(log) = FILE.get() else { return };
     let mut place = log.place();
@@ -53,7 +51,7 @@ pub fn settle(journal: &Path) {
     }
 }
 
-/// Where the file lies; `None` where none was asked for.
+/// Returns the path of the log, or `None` if logging is off.
 pub fn path() -> Option<PathBuf> {
     FILE.get().map(|log| log.place().path.clone())
 }
@@ -72,7 +70,7 @@ impl Log for DebugLog {
     fn log(&self, record: &Record) {
         if self.enabled(record.metadata()) {
             let line = line(OffsetDateTime::now_utc(), &record.args().to_string());
-            // A full disk must not end a run that would go on without this file.
+            // A full disk must not fail a run that does not need the log.
             let _ = self.place().file.write_all(line.as_bytes());
         }
     }
@@ -80,14 +78,14 @@ impl Log for DebugLog {
     fn flush(&self) {}
 }
 
-/// One line, with a time in UTC before it.
+/// Formats one line with a UTC timestamp.
 fn line(time: OffsetDateTime, text: &str) -> String {
     let format = format_description!("[year]-[month]-[day]T[hour]:[minute]:[second].[subsecond digits:3]Z");
     let text = redact::clean(text).replace('\n', " | ");
     format!("{} {}\n", time.format(format).unwrap_or_default(), printable::page(&text))
 }
 
-/// A sink that writes down what passes through it, but for the progress of bytes.
+/// Wraps a sink to log all events except byte progress.
 pub fn told(events: Events) -> Events {
     struct Told(Events);
     impl Sink for Told {

@@ -1,4 +1,4 @@
-//! Content digests: the names by which everything in a bundle is reached.
+//! Content digests, which address everything in a bundle.
 
 use std::fmt;
 use std::io::{self, Read};
@@ -14,17 +14,17 @@ pub struct Digest([u8; 32]);
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("\"{text}\" is not a digest: expected sha256: and 64 lower-case hex digits")]
 pub struct DigestError {
-    /// The offending text, cut to a length that fits a message.
+    /// The invalid text, truncated for a message.
     pub text: String,
 }
 
 impl Digest {
-    /// The digest of bytes that are in memory already.
+    /// Hashes bytes in memory.
     pub fn of(bytes: &[u8]) -> Self {
         Self(<sha2::Sha256 as sha2::Digest>::digest(bytes).into())
     }
 
-    /// The digest of a stream of any size. Streams use *ring*, which unlike sha2 has vector code for CPUs without SHA instructions.
+    /// Hashes a stream of any size. Uses *ring*, which unlike sha2 has vector code for CPUs without SHA instructions.
     pub fn of_reader(reader: impl Read) -> io::Result<Self> {
         let mut sha256 = ring::digest::Context::new(&ring::digest::SHA256);
         read_all(reader, |bytes| sha256.update(bytes))?;
@@ -37,7 +37,7 @@ impl Digest {
         Self(sha256)
     }
 
-    /// From the bare 64 hex digits that checksum files hold.
+    /// Parses 64 bare hex digits, as in checksum files.
     pub fn from_hex(hex: &str) -> Result<Self, DigestError> {
         let refuse = || DigestError { text: hex.chars().take(80).collect() };
         let bytes = hex.as_bytes();
@@ -52,12 +52,10 @@ impl Digest {
         Ok(Self(out))
     }
 
-    /// From its 32 bytes.
     pub fn from_bytes(bytes: [u8; 32]) -> Self {
         Self(bytes)
     }
 
-    /// Its 32 bytes.
     pub fn bytes(&self) -> [u8; 32] {
         self.0
     }
@@ -68,7 +66,7 @@ impl Digest {
     }
 }
 
-/// Hands on all that comes from a reader, in large pieces.
+/// Passes everything from `reader` to `take`, in large chunks.
 fn read_all(mut reader: impl Read, mut take: impl FnMut(&[u8])) -> io::Result<()> {
     let mut buffer = vec![0; 1 << 20];
     loop {
@@ -132,13 +130,13 @@ impl<'de> Deserialize<'de> for Digest {
     }
 }
 
-/// A BLAKE3 digest as 64 hex digits: several times as fast to check as SHA-256 where the CPU has no SHA
-/// instructions, so a whole medium is verified at its own speed.
+/// A BLAKE3 digest as 64 hex digits. On CPUs without SHA instructions it is several times faster than SHA-256, so verification runs at the
+/// speed of the medium.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Blake3(pub String);
 
-/// Both digests and the size of one run of bytes, taken while they pass.
+/// Both digests and the size of some content, computed in one pass.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Measured {
     pub sha256: Digest,
@@ -148,14 +146,14 @@ pub struct Measured {
 }
 
 impl Measured {
-    /// Of bytes that are in memory already.
+    /// Measures bytes in memory.
     pub fn of(bytes: &[u8]) -> Self {
         let mut hasher = Hasher::new();
         hasher.update(bytes);
         hasher.finish()
     }
 
-    /// Of all that comes from a reader, such as a file of whatever size.
+    /// Measures a stream of any size.
     pub fn of_reader(reader: impl Read) -> io::Result<Self> {
         let mut hasher = Hasher::new();
         read_all(reader, |bytes| hasher.update(bytes))?;
@@ -163,7 +161,7 @@ impl Measured {
     }
 }
 
-/// Takes both digests and the size in one pass.
+/// Computes both digests and the size in one pass.
 pub struct Hasher {
     sha256: ring::digest::Context,
     blake3: blake3::Hasher,

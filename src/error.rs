@@ -1,20 +1,20 @@
-//! The one error type at the edge: what kind, why, and what to do next.
+//! The top-level error type: its kind, its cause, and what to do next.
 
 use std::error::Error;
 use std::fmt;
 
-/// What kind of trouble it was; each has an exit code of its own, documented in docs/reference/exit-codes.md.
+/// The kind of error. Each has its own exit code, documented in docs/reference/exit-codes.md.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// Something that should not happen, or the operator's machine failed. Exit code 1.
     Internal,
-    /// The command line is wrong. Exit code 2, as clap's own.
+    /// The command line is invalid. Exit code 2, as in clap.
     Usage,
-    /// A cluster file, manifest or other file of the user's is wrong, or asks for what kk cannot do. Exit code 3.
+    /// A cluster file, manifest or other user file is invalid, or asks for something unsupported. Exit code 3.
     File,
-    /// The bundle is damaged, lacks what the cluster file needs, or is not signed as demanded. Exit code 4.
+    /// The bundle is damaged, lacks what the cluster file needs, or lacks a required signature. Exit code 4.
     Bundle,
-    /// Checks before the installation failed; no host was changed. Exit code 5.
+    /// Preflight checks failed; no host was changed. Exit code 5.
     Preflight,
     /// A download or a registry failed. Exit code 6.
     Network,
@@ -22,17 +22,17 @@ pub enum Kind {
     Host,
     /// The user answered no. Exit code 8.
     Declined,
-    /// `kk etcd status` found a member that is not well. Exit code 9.
+    /// `kk etcd status` found an unhealthy member. Exit code 9.
     Unwell,
     /// `kk artifact diff --exit-code` found a difference. Exit code 10.
     Different,
     /// `kk certs check-expiration` found a certificate that has expired, or will within the limit. Exit code 11.
     Expiring,
-    /// `kk status` or `kk registry check` found something that is not well. Exit code 12.
+    /// `kk status` or `kk registry check` found something unhealthy. Exit code 12.
     Degraded,
-    /// A search for vulnerabilities with `--exit-code` found one. Exit code 13.
+    /// A vulnerability search with `--exit-code` found a vulnerability. Exit code 13.
     Affected,
-    /// The same search found none, but a result is unknown. Exit code 14.
+    /// A vulnerability search with `--exit-code` found none, but a result is unknown. Exit code 14.
     Undecided,
     /// Interrupted by a signal. Exit code 130.
     Interrupted,
@@ -58,7 +58,7 @@ impl Kind {
         Self::Interrupted,
     ];
 
-    /// The exit code of a process that failed so.
+    /// Returns the process exit code for this kind.
     pub fn exit_code(self) -> u8 {
         match self {
             Self::Internal => 1,
@@ -79,7 +79,7 @@ impl Kind {
         }
     }
 
-    /// What it means, and whether hosts were changed: a sentence or two for the reference.
+    /// Returns a sentence or two for the reference: what the kind means, and whether hosts were changed.
     pub fn meaning(self) -> &'static str {
         match self {
             Self::Internal => "kk itself failed, or the machine that it runs on, as with a full disk.",
@@ -131,11 +131,11 @@ pub struct JobError {
     pub kind: Kind,
     /// What failed, and where; a sentence without a full stop.
     pub message: String,
-    /// Why, for the cause chain.
+    /// The underlying error.
     pub source: Option<Box<dyn Error + Send + Sync>>,
-    /// Further lines, each a finding of its own: every error of a file, every bad object of a bundle.
+    /// One line per finding, such as each error in a file or each bad object in a bundle.
     pub details: Vec<String>,
-    /// What to do next; printed apart from the error.
+    /// What to do next; printed separately from the error.
     pub hints: Vec<String>,
 }
 
@@ -144,24 +144,24 @@ impl JobError {
         Self { kind, message: message.into(), source: None, details: Vec::new(), hints: Vec::new() }
     }
 
-    /// Trouble of the operator's machine: a file that cannot be written, a thread that cannot be started.
+    /// An error on the operator's machine, such as a file that cannot be written or a thread that cannot be started.
     pub fn internal(message: impl Into<String>, source: impl Error + Send + Sync + 'static) -> Self {
         Self::new(Kind::Internal, message).because(source)
     }
 
-    /// With the error that caused it.
+    /// Sets the cause.
     pub fn because(mut self, source: impl Error + Send + Sync + 'static) -> Self {
         self.source = Some(Box::new(source));
         self
     }
 
-    /// With what to do next.
+    /// Adds a hint on what to do next.
     pub fn hint(mut self, hint: impl Into<String>) -> Self {
         self.hints.push(hint.into());
         self
     }
 
-    /// With further findings.
+    /// Adds detail lines.
     pub fn details(mut self, details: impl IntoIterator<Item = String>) -> Self {
         self.details.extend(details);
         self

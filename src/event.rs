@@ -1,22 +1,22 @@
-//! What happened, as data. Lower rooms report through a [`Sink`]; only [`crate::ui`] decides how it looks.
+//! Progress events. Lower modules report through a [`Sink`]; only [`crate::ui`] decides how events are displayed.
 
 use std::sync::Arc;
 use std::time::Instant;
 
 use serde::Serialize;
 
-/// One thing that happened during a job. Serialised as one JSON object a line with `--output json`.
+/// An event during a job. Serialised as one JSON object per line with `--output json`.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(serde::Deserialize))]
 #[serde(tag = "event", rename_all = "kebab-case")]
 pub enum Event {
-    /// A part of the job began: "Pull images", "Verify the bundle". Its stable name finds the title in other languages.
+    /// A phase of the job started: "Pull images", "Verify the bundle". The stable name is the key for translated titles.
     PhaseStarted {
         #[serde(skip_serializing)]
         name: String,
         title: String,
     },
-    /// A part of the job ended.
+    /// A phase of the job ended.
     PhaseDone {
         #[serde(skip_serializing)]
         name: String,
@@ -25,8 +25,7 @@ pub enum Event {
     },
     /// How many bytes the current phase will move in all. May be sent again when more is known.
     BytesTotal { total: u64 },
-    /// How many bytes later phases of the same job will read and write on the operator's machine: more to do, and faster than any
-    /// network.
+    /// The bytes that later phases of the job will read and write on the operator's machine. This work is faster than any network transfer.
     BytesLater { bytes: u64 },
     /// Bytes moved since the last such event.
     BytesMoved { bytes: u64 },
@@ -34,13 +33,13 @@ pub enum Event {
     ItemDone { title: String, detail: String },
     /// A host began a step.
     StepStarted { host: String, step: String, title: String },
-    /// A host's step holds; `changed` counts the parts that had to be made to hold.
+    /// A host completed a step. `changed` counts the parts that needed a change.
     StepDone { host: String, step: String, changed: usize, seconds: f64 },
     /// A host's step failed; the error itself is returned by the run.
     StepFailed { host: String, step: String, reason: String },
-    /// Something a person should know and need not act on at once.
+    /// Something the user should know, but need not act on immediately.
     Warning { message: String },
-    /// Something a person may like to know.
+    /// An informational message.
     Note { message: String },
 }
 
@@ -49,10 +48,10 @@ pub trait Sink: Send + Sync {
     fn emit(&self, event: Event);
 }
 
-/// The sink that jobs hand down.
+/// The sink that jobs pass to lower modules.
 pub type Events = Arc<dyn Sink>;
 
-/// Drops every event: for tests, and for calls whose progress nobody watches.
+/// Drops every event. For tests and for calls that show no progress.
 pub struct Silent;
 
 impl Sink for Silent {
@@ -64,7 +63,7 @@ pub fn silent() -> Events {
     Arc::new(Silent)
 }
 
-/// Does a part of a job, and tells that it began and that it ended. A part that fails has no end.
+/// Runs a phase of a job and reports its start and end. A failed phase reports no end.
 pub async fn phase<T, E>(
     name: &str,
     title: &str,

@@ -1,5 +1,5 @@
-//! Which versions exist, where they come from, what fits with what. Data for the connected side: inside the gap the
-//! bundle's inventory is the one authority, also on what a release asks for.
+//! The catalog of versions, download URLs and compatibility. Used only on the connected side: inside the air gap, the bundle's inventory is
+//! authoritative, including for the requirements of a release.
 
 mod checksum;
 mod source;
@@ -15,14 +15,14 @@ use crate::version;
 pub use checksum::find_checksum;
 pub use source::{DownloadSource, PublishedComponent};
 
-/// The catalog that this `kk` was built with; `manifests/catalog.yaml` in the source tree.
+/// The built-in catalog: `manifests/catalog.yaml` in the source tree.
 const BUILT_IN: &str = include_str!("../../manifests/catalog.yaml");
 
-/// Components by name, and the versions that go with a minor of Kubernetes.
+/// The components by name, and their default versions for each Kubernetes minor version.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Catalog {
-    /// Place → repository → the name that nodes ask for.
+    /// Location of image copies → repository → the name that nodes pull.
     #[serde(default)]
     copies: BTreeMap<String, BTreeMap<String, String>>,
     components: BTreeMap<String, PublishedComponent>,
@@ -31,12 +31,12 @@ pub struct Catalog {
     /// Value of `KKZONE` → mirror rules.
     #[serde(default)]
     pub zones: BTreeMap<String, Vec<String>>,
-    /// What may be chosen for a manifest.
+    /// The options for a manifest.
     #[serde(default)]
     pub choices: Choices,
 }
 
-/// What may be chosen when a manifest is made, by the names that cluster files have for it.
+/// The options for a new manifest, keyed by their names in cluster files.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct Choices {
@@ -46,7 +46,7 @@ pub struct Choices {
     pub registries: BTreeMap<String, CatalogChoice>,
 }
 
-/// What one choice brings.
+/// The content that one option adds.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct CatalogChoice {
@@ -57,18 +57,18 @@ pub struct CatalogChoice {
     pub addons: Vec<String>,
 }
 
-/// What goes with one minor of Kubernetes, and with those after it until the next entry.
+/// The defaults for a Kubernetes minor version, and for later ones up to the next entry.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Defaults {
     /// `1.35`
     pub kubernetes: String,
-    /// The release of this minor that was looked at, and that upgrades go through: `v1.35.4`.
+    /// The checked patch release of this minor version, which upgrades go through: `v1.35.4`.
     #[serde(default)]
     pub release: Option<String>,
     /// Component name → version.
     pub versions: BTreeMap<String, String>,
-    /// The images that kubeadm of this minor asks for by name, besides those of the release itself.
+    /// The images that kubeadm of this minor version needs, in addition to [`RELEASE_IMAGES`].
     #[serde(default)]
     pub images: Vec<String>,
 }
@@ -77,28 +77,28 @@ pub struct Defaults {
 pub const RELEASE_IMAGES: [&str; 4] = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy"];
 
 impl Defaults {
-    /// All images that kubeadm of this release asks for.
+    /// Returns all images that kubeadm of this release needs.
     pub fn images_of(&self, kubernetes: &str) -> Vec<String> {
         let own = RELEASE_IMAGES.iter().map(|image| format!("registry.k8s.io/{image}:{kubernetes}"));
         own.chain(self.images.iter().cloned()).collect()
     }
 }
 
-/// Where one file of one version for one architecture lies.
+/// The download location of one file, for one version and architecture.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Location {
-    /// The version that the address is made of: the asked one, or what it is an alias of.
+    /// The version in the URL: the requested one, or the target of its alias.
     pub version: String,
     pub url: String,
-    /// Last part of the address.
+    /// The last segment of the URL.
     pub file_name: String,
-    /// Where its SHA-256 is published.
+    /// The URL of the published SHA-256.
     pub checksum_url: Option<String>,
-    /// Its SHA-256, where the catalog has it.
+    /// The SHA-256, if the catalog has it.
     pub digest: Option<Digest>,
 }
 
-/// Why the catalog has no answer.
+/// An error from loading or querying the catalog.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum CatalogError {
     #[error("the catalog is not usable: {reason}")]
@@ -116,23 +116,23 @@ fn did_you_mean(close: &Option<String>) -> String {
 }
 
 impl Catalog {
-    /// The name that nodes ask for where an image is a copy in another place, as KubeKey's manifests have them: `docker.io/kubesphere/pause:3.10`
-    /// is `registry.k8s.io/pause:3.10`.
+    /// Maps a copy of an image, as named in KubeKey manifests, to the name that nodes pull: `docker.io/kubesphere/pause:3.10` becomes
+    /// `registry.k8s.io/pause:3.10`.
     pub fn original(&self, image: &str) -> Option<String> {
         let (name, Some(tag), None) = reference::split(image) else { return None };
         let (place, repository) = name.rsplit_once('/')?;
         let original = self.copies.get(place)?.get(repository)?;
-        // CoreDNS has a v in its tags there, and none in other places.
+        // The original CoreDNS tags have a `v` prefix; those of the copies do not.
         let v = if repository == "coredns" && !tag.starts_with('v') { "v" } else { "" };
         Some(format!("{original}:{v}{tag}"))
     }
 
-    /// The catalog that this `kk` was built with.
+    /// Returns the built-in catalog.
     pub fn built_in() -> Result<Self, CatalogError> {
         Self::parse(BUILT_IN)
     }
 
-    /// A catalog of the user's, in the form of `manifests/catalog.yaml`.
+    /// Parses a custom catalog in the format of `manifests/catalog.yaml`.
     pub fn parse(text: &str) -> Result<Self, CatalogError> {
         let catalog: Self = serde_saphyr::from_str(text)
             .map_err(|error| CatalogError::Unreadable { reason: error.to_string().trim().to_owned() })?;
@@ -147,13 +147,13 @@ impl Catalog {
         self.components.get(component)?.license.as_deref()
     }
 
-    /// Where a component lies for an architecture (`amd64`, `arm64`). The version may lack its `v`.
+    /// Returns the download location of a component for an architecture (`amd64`, `arm64`). The `v` of the version is optional.
     pub fn locate(&self, name: &str, version: &str, arch: &str) -> Result<Location, CatalogError> {
         let component = self.components.get(name).ok_or_else(|| self.unknown(name))?;
         component.locate(name, version, arch)
     }
 
-    /// What goes with a version of Kubernetes: the entry of the highest minor that is not above its own.
+    /// Returns the defaults for a Kubernetes version: the entry with the highest minor version that is not above it.
     pub fn defaults(&self, kubernetes: &str) -> Option<&Defaults> {
         self.defaults
             .iter()
@@ -161,8 +161,8 @@ impl Catalog {
             .reduce(|best, entry| if version::is_before(&best.kubernetes, &entry.kubernetes) { entry } else { best })
     }
 
-    /// The images that kubeadm of this release asks for; `None` where the catalog does not know its very minor: what goes with
-    /// another one is a guess.
+    /// Returns the images that kubeadm of this release needs. `None` if this exact minor version has no entry, because another entry would
+    /// be a guess.
     pub fn images_of(&self, kubernetes: &str) -> Option<Vec<String>> {
         let minor = |entry: &&Defaults| {
             let rest = kubernetes.trim_start_matches('v').strip_prefix(&entry.kubernetes);
@@ -171,7 +171,7 @@ impl Catalog {
         self.defaults.iter().find(minor).map(|entry| entry.images_of(kubernetes))
     }
 
-    /// One release of each minor that upgrades go through, lowest first.
+    /// Returns the release of each minor version that upgrades go through, lowest first.
     pub fn releases(&self) -> Vec<&str> {
         self.defaults.iter().filter_map(|entry| entry.release.as_deref()).collect()
     }

@@ -1,4 +1,4 @@
-//! How the addresses of a component are made of its name, version and architecture.
+//! Builds the download URLs of a component from its name, version and architecture.
 
 use std::collections::BTreeMap;
 
@@ -12,10 +12,10 @@ use crate::version;
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct PublishedComponent {
-    /// Architecture as Go names it → as the project names it. Only these are published.
+    /// Go architecture name → the project's name for it. Only these architectures are published.
     #[serde(default = "go_names")]
     pub arches: BTreeMap<String, String>,
-    /// Versions that stand for another one.
+    /// Version aliases.
     #[serde(default)]
     pub aliases: BTreeMap<String, String>,
     /// SPDX identifier of its licence.
@@ -27,7 +27,7 @@ pub struct PublishedComponent {
     pub digests: BTreeMap<String, BTreeMap<String, Digest>>,
 }
 
-/// Where versions up to a limit lie.
+/// The download location for versions up to a limit.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct DownloadSource {
@@ -36,9 +36,9 @@ pub struct DownloadSource {
     /// Only these of the component's architectures, as Go names them.
     #[serde(default)]
     pub arches: Option<Vec<String>>,
-    /// Address of the file, with placeholders.
+    /// URL template of the file.
     pub url: String,
-    /// Address of the file that holds its SHA-256, with placeholders.
+    /// URL template of its SHA-256 checksum file.
     pub checksum: Option<String>,
 }
 
@@ -61,7 +61,7 @@ impl PublishedComponent {
             published: self.arches.keys().map(String::as_str).filter(|one| has(one)).collect::<Vec<_>>().join(", "),
         })?;
         let digest = self.digests.get(number).and_then(|digests| digests.get(arch)).copied();
-        // A plus sign is the only character of a version that an address has to escape.
+        // `+` is the only character in a version that needs URL escaping.
         let number = number.replace('+', "%2B");
         let fill = |template: &str| {
             template

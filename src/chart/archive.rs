@@ -1,7 +1,6 @@
-//! Chart archives, as `helm package` makes them: a gzipped tar with one directory, in which `Chart.yaml` lies.
+//! Reads chart archives as `helm package` creates them: a gzipped tar with one directory that contains `Chart.yaml`.
 //!
-//! An archive is hostile: how much it unpacks to, how many entries it has and how long its files are is bounded here,
-//! and nothing of it is written to the disk.
+//! Archives are untrusted: the unpacked size, the number of entries and the file sizes are limited, and nothing is written to disk.
 
 use std::collections::BTreeMap;
 use std::io::{self, Read};
@@ -11,13 +10,13 @@ use serde::Deserialize;
 
 use crate::cluster::names::chart_version;
 
-/// The largest archive that is read, in bytes; Helm's own limit for what it downloads is 20 MiB.
+/// Maximum archive size in bytes. Helm's own download limit is 20 MiB.
 pub const LARGEST: u64 = 64 << 20;
-/// What an archive may unpack to, in bytes; Helm's own default is 100 MiB (`MaxDecompressedChartSize`).
+/// Maximum unpacked size in bytes. Helm's own default is 100 MiB (`MaxDecompressedChartSize`).
 pub(super) const MOST_UNPACKED: u64 = 128 << 20;
-/// Files and directories of one archive at most.
+/// Maximum number of files and directories in an archive.
 const MOST_ENTRIES: usize = 20_000;
-/// `Chart.yaml` and `values.yaml` are at most this long, in bytes; Helm reads no file above 5 MiB.
+/// Maximum size of `Chart.yaml` and `values.yaml` in bytes. Helm reads no file above 5 MiB.
 pub(super) const LONGEST_FILE: u64 = 5 << 20;
 
 /// Why an archive is not a chart.
@@ -43,7 +42,7 @@ pub enum ChartError {
     Dependencies { names: Vec<String> },
 }
 
-/// What `Chart.yaml` says, as far as it matters here (Helm's documentation, "The Chart.yaml File").
+/// The fields of `Chart.yaml` that `kk` needs (Helm documentation, "The Chart.yaml File").
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ChartMetadata {
@@ -61,13 +60,13 @@ pub struct ChartDependency {
     pub name: String,
 }
 
-/// What was read of an archive.
+/// The parsed content of a chart archive.
 #[derive(Clone, Debug)]
 pub struct ChartContents {
     pub metadata: ChartMetadata,
-    /// `values.yaml`; empty where there is none.
+    /// `values.yaml`; empty if there is none.
     pub values: String,
-    /// `values.yaml` of the charts that it holds, by the path of their directory: `charts/redis`.
+    /// `values.yaml` of each subchart, by directory: `charts/redis`.
     pub values_below: BTreeMap<String, String>,
 }
 
@@ -93,7 +92,7 @@ impl ChartContents {
         Ok(Self { metadata, values, values_below: below.collect() })
     }
 
-    /// Whether it is this very chart. Versions are the same with and without a `v`, as Helm has it.
+    /// Checks the name and version of the chart. Like Helm, ignores a `v` prefix.
     pub fn is(&self, name: &str, version: &str) -> Result<(), ChartError> {
         let ChartMetadata { name: own, version: at, .. } = &self.metadata;
         if own == name && same_version(at, version) {
@@ -111,27 +110,27 @@ pub fn same_version(one: &str, other: &str) -> bool {
     }
 }
 
-/// Reads the text of a `Chart.yaml`.
+/// Parses a `Chart.yaml`.
 pub fn metadata(text: &str) -> Result<ChartMetadata, ChartError> {
     serde_saphyr::from_str(text)
         .map_err(|error| ChartError::Faulty { file: "Chart.yaml", reason: first_line(&error.to_string()) })
 }
 
-/// Errors of the YAML reader show the text around the mistake, over several lines.
+/// Shortens an error to one line. YAML parser errors quote several lines of context.
 pub(super) fn first_line(text: &str) -> String {
     text.trim().lines().next().unwrap_or_default().chars().take(200).collect()
 }
 
-/// Whether what is in `charts/` under this name is that chart: its directory, or its archive.
+/// Whether this entry of `charts/` is the directory or archive of the chart `name`.
 fn is_of(held: &str, name: &str) -> bool {
     held == name || held.strip_prefix(name).is_some_and(|rest| rest.starts_with('-') && rest.ends_with(".tgz"))
 }
 
-/// The files of an archive that are looked at, by their path in the chart.
+/// The relevant files of an archive, by path in the chart.
 #[derive(Default)]
 struct ArchiveFiles {
     own: BTreeMap<String, String>,
-    /// What is in `charts/`.
+    /// The entries of `charts/`.
     held: Vec<String>,
 }
 
@@ -150,7 +149,7 @@ impl ArchiveFiles {
             if path.starts_with('/') || path.contains('\\') || inside.split('/').any(|part| part == "..") {
                 return Err(ChartError::Path { path: path.chars().take(200).collect() });
             }
-            // The first part is the chart's own directory.
+            // The first path segment is the chart's own directory.
             let Some((_, file)) = inside.split_once('/').filter(|(_, file)| !file.is_empty()) else { continue };
             if let Some(held) = file.strip_prefix("charts/").and_then(|rest| rest.split('/').next())
                 && !held.is_empty()
@@ -174,13 +173,13 @@ impl ArchiveFiles {
     }
 }
 
-/// Gives up where more comes out of an archive than may.
+/// A reader that fails if an archive unpacks to more than the limit.
 struct BoundedArchive<R> {
     inner: R,
     left: u64,
 }
 
-/// The mark of a [`BoundedArchive`] that gave up.
+/// The error of a [`BoundedArchive`] that reached its limit.
 #[derive(Debug, thiserror::Error)]
 #[error("too large")]
 struct TooLarge;
@@ -199,7 +198,7 @@ fn unreadable(error: io::Error) -> ChartError {
         if inner.is::<TooLarge>() {
             return ChartError::TooLarge;
         }
-        // An error of I/O shows its own inner error by its own means.
+        // `io::Error` exposes the error that it wraps through `get_ref`, not `source`.
         cause = match inner.downcast_ref::<io::Error>().and_then(io::Error::get_ref) {
             Some(wrapped) => Some(wrapped as _),
             None => inner.source(),
@@ -224,7 +223,7 @@ mod tests {
         let mut builder = tar::Builder::new(GzEncoder::new(Vec::new(), Compression::fast()));
         for (path, content) in files {
             let mut header = tar::Header::new_gnu();
-            // By hand: the library refuses to write what is to be refused here.
+            // Set the path by hand: the tar crate refuses to write the invalid paths that this test needs.
             header.as_mut_bytes()[..path.len()].copy_from_slice(path.as_bytes());
             header.set_size(content.len() as u64);
             header.set_mode(0o644);

@@ -28,10 +28,10 @@ use tokio::process::{Child, Command};
 use tokio::runtime::Handle;
 use tokio::sync::oneshot;
 
-/// User and group `nobody`, whom no file belongs to.
+/// The user and group `nobody`, which own no files.
 const NOBODY: u32 = 65534;
 
-/// What programs need that are not static, and a shell.
+/// The paths that dynamically linked binaries and a shell need.
 const SYSTEM: [&str; 11] = [
     "/bin",
     "/sbin",
@@ -46,10 +46,10 @@ const SYSTEM: [&str; 11] = [
     "/dev/urandom",
 ];
 
-/// Devices that hold nothing.
+/// Devices that expose no data.
 const EMPTY: [&str; 2] = ["/dev/null", "/dev/zero"];
 
-/// Why a program cannot be confined, and so is not run.
+/// An error while setting up the sandbox. The process is not started.
 #[derive(Debug, thiserror::Error)]
 pub enum ConfineError {
     #[error("the kernel cannot restrict a program's access to files")]
@@ -62,33 +62,33 @@ pub enum ConfineError {
     Start(#[source] io::Error),
 }
 
-/// What decides on a program's access to files.
+/// The mechanism that restricts file access.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Guard {
     Landlock,
-    /// Nothing but the filter of system calls: kernels before Linux 5.13, and containers that hide Landlock.
+    /// Only the seccomp filter: for kernels before Linux 5.13 and containers that hide Landlock.
     Filter,
 }
 
-/// Starts a program that may read `folder` and write `scratch`, which is in it.
+/// Starts a sandboxed process that may read `folder` and write to `scratch`, which is inside it.
 pub async fn start(command: Command, folder: &Path, scratch: &Path) -> Result<Child, ConfineError> {
     start_with(Guard::Landlock, command, folder, scratch).await
 }
 
-/// The same with the best guard that the kernel has, and no better one than this.
+/// Like [`start`], with the best guard that the kernel supports, up to `guard`.
 async fn start_with(guard: Guard, command: Command, folder: &Path, scratch: &Path) -> Result<Child, ConfineError> {
     let (folder, scratch, runtime) = (folder.to_owned(), scratch.to_owned(), Handle::current());
     let (started, child) = oneshot::channel();
     let thread = std::thread::Builder::new().name("confined".into()).spawn(move || {
         let _runtime = runtime.enter();
-        // Whoever asked may have gone; then the child goes too.
+        // If the caller is gone, the child is dropped too.
         let _ = started.send(give_up_rights(guard, &folder, &scratch).and_then(|()| begin(command)));
     });
     thread.map_err(ConfineError::Start)?;
     child.await.unwrap_or_else(|_| Err(ConfineError::Start(io::Error::other("its thread ended early"))))
 }
 
-/// Makes a file or directory that of whom a confined program runs as.
+/// Gives a file or directory to the user that sandboxed processes run as.
 pub fn hand_over(path: &Path) -> io::Result<()> {
     if geteuid().is_root() { chown(path, Some(NOBODY), Some(NOBODY)) } else { Ok(()) }
 }
@@ -97,7 +97,7 @@ fn begin(mut command: Command) -> Result<Child, ConfineError> {
     command.spawn().map_err(ConfineError::Start)
 }
 
-/// Takes from this thread what the program is not to have.
+/// Drops the privileges of this thread that the child must not inherit.
 fn give_up_rights(guard: Guard, folder: &Path, scratch: &Path) -> Result<(), ConfineError> {
     let guard = match guard {
         Guard::Landlock => restrict_files(folder, scratch)?,
@@ -110,9 +110,9 @@ fn give_up_rights(guard: Guard, folder: &Path, scratch: &Path) -> Result<(), Con
     seccompiler::apply_filter(&filter).map_err(|error| ConfineError::Calls(error.into()))
 }
 
-/// Lets Landlock decide, where the kernel has it.
+/// Restricts file access with Landlock, if the kernel supports it.
 fn restrict_files(folder: &Path, scratch: &Path) -> Result<Guard, RulesetError> {
-    // What a later kernel knows besides is kept back where it does.
+    // The restrictions of newer ABIs apply only if the kernel supports them.
     let abi = ABI::V6;
     let ruleset = Ruleset::default().handle_access(AccessFs::from_all(abi))?.scope(Scope::from_all(abi))?.create()?;
     let status = ruleset
@@ -131,12 +131,12 @@ fn become_nobody() -> rustix::io::Result<()> {
     set_thread_res_uid(user, user, user)
 }
 
-/// System calls that reach beyond the program itself and that Landlock does not decide on; on all architectures.
+/// System calls on all architectures that have effects outside the process and that Landlock does not control.
 const REFUSED: &[i64] = &[
-    // The network, and services of this machine: without a socket there is neither.
+    // Without sockets, neither the network nor local services are reachable.
     libc::SYS_socket,
     libc::SYS_io_uring_setup,
-    // Files: of what may not be written, Landlock lets modes, owners, times and attributes be changed.
+    // Landlock allows changing the mode, owner, times and attributes of files that are not writable.
     libc::SYS_truncate,
     libc::SYS_fchmod,
     libc::SYS_fchmodat,
@@ -149,12 +149,12 @@ const REFUSED: &[i64] = &[
     libc::SYS_removexattr,
     libc::SYS_lremovexattr,
     libc::SYS_fremovexattr,
-    // fchmodat2, setxattrat, removexattrat, file_setattr: younger than the names that libc knows, with the same numbers everywhere.
+    // fchmodat2, setxattrat, removexattrat, file_setattr: too new for libc to name. The numbers are the same on all architectures.
     452,
     463,
     466,
     469,
-    // Others' processes.
+    // Other processes.
     libc::SYS_kill,
     libc::SYS_tkill,
     libc::SYS_rt_sigqueueinfo,
@@ -165,7 +165,7 @@ const REFUSED: &[i64] = &[
     libc::SYS_process_vm_readv,
     libc::SYS_process_vm_writev,
     libc::SYS_setpriority,
-    // The kernel's own.
+    // Kernel facilities.
     libc::SYS_unshare,
     libc::SYS_setns,
     libc::SYS_bpf,
@@ -176,14 +176,14 @@ const REFUSED: &[i64] = &[
     libc::SYS_request_key,
 ];
 
-/// Older forms of the same, which younger architectures never had.
+/// Legacy variants of these calls, which newer architectures lack.
 #[cfg(target_arch = "x86_64")]
 const REFUSED_OLD: &[i64] =
     &[libc::SYS_chmod, libc::SYS_chown, libc::SYS_lchown, libc::SYS_utime, libc::SYS_utimes, libc::SYS_futimesat];
 #[cfg(not(target_arch = "x86_64"))]
 const REFUSED_OLD: &[i64] = &[];
 
-/// What makes, changes or removes files: refused where nothing else decides on them.
+/// Calls that create, change or remove files. Denied if Landlock is unavailable.
 const WRITING: &[i64] = &[
     libc::SYS_mkdirat,
     libc::SYS_mknodat,
@@ -195,7 +195,7 @@ const WRITING: &[i64] = &[
     437,
 ];
 
-/// Older forms of these.
+/// Legacy variants of these calls.
 #[cfg(target_arch = "x86_64")]
 const WRITING_OLD: &[i64] = &[
     libc::SYS_creat,
@@ -211,13 +211,13 @@ const WRITING_OLD: &[i64] = &[
 #[cfg(not(target_arch = "x86_64"))]
 const WRITING_OLD: &[i64] = &[libc::SYS_renameat];
 
-/// Calls that open a file, and which of their arguments has the flags.
+/// Calls that open a file, with the index of their flags argument.
 #[cfg(target_arch = "x86_64")]
 const OPENING: &[(i64, u8)] = &[(libc::SYS_openat, 2), (libc::SYS_open, 1)];
 #[cfg(not(target_arch = "x86_64"))]
 const OPENING: &[(i64, u8)] = &[(libc::SYS_openat, 2)];
 
-/// On x86-64, the same calls have second numbers with this bit.
+/// On x86-64, each call also has an x32 number with this bit set.
 const X32: i64 = 0x4000_0000;
 
 fn filter(guard: Guard) -> Result<BpfProgram, seccompiler::BackendError> {
@@ -237,7 +237,7 @@ fn filter(guard: Guard) -> Result<BpfProgram, seccompiler::BackendError> {
     }
     // Go's scheduler sends this one signal to its own threads.
     let other_signal = SeccompCondition::new(2, SeccompCmpArgLen::Dword, SeccompCmpOp::Ne, libc::SIGURG as u64)?;
-    // A program may limit itself, and nobody else.
+    // A process may change only its own limits.
     let other_process = SeccompCondition::new(0, SeccompCmpArgLen::Dword, SeccompCmpOp::Ne, 0)?;
     for (call, condition) in [(libc::SYS_tgkill, other_signal), (libc::SYS_prlimit64, other_process)] {
         let rule = SeccompRule::new(vec![condition])?;
@@ -257,7 +257,7 @@ mod tests {
 
     use super::*;
 
-    /// What a shell script says that runs confined, or at large.
+    /// Returns the output of a shell script, run with or without the sandbox.
     async fn said(script: &str, folder: &Path, guard: Option<Guard>) -> String {
         let scratch = folder.join("scratch");
         let mut command = Command::new("/bin/bash");
@@ -278,7 +278,7 @@ mod tests {
         folder
     }
 
-    /// Each attempt succeeds at large, so that the test would see it.
+    /// Each attempt must succeed without the sandbox, or the test would prove nothing.
     #[tokio::test]
     async fn a_confined_program_reaches_nothing_of_others() {
         let others = tempfile::tempdir().unwrap();
@@ -286,7 +286,7 @@ mod tests {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let port = listener.local_addr().unwrap().port();
         let mut sleeper = std::process::Command::new("sleep").arg("600").spawn().unwrap();
-        // Without Landlock, the program can read what its user can.
+        // Without Landlock, the process can read whatever its user can.
         let reading = ["read word < $others/secret", "ls $others", "ls /proc/self/fd", "ls /home"].map(str::to_owned);
         let attempts = [
             "echo canary > $others/canary".to_owned(),
@@ -333,7 +333,7 @@ mod tests {
         };
         let told = said(script, ground.path(), Some(Guard::Landlock)).await;
         assert_eq!(told, format!("{}\ngiven\nx\nrefused\n", own.trim_end()));
-        // kk itself is who it was, in this thread and in those to come.
+        // kk itself keeps its privileges, in this thread and in new ones.
         let file = ground.path().join("scratch/mine");
         std::thread::spawn(move || fs::write(&file, "x").map(|()| file))
             .join()

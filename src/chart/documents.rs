@@ -7,18 +7,15 @@ use serde_saphyr::{DuplicateKeyPolicy, Error, options};
 
 use super::archive::first_line;
 
-/// What a document says.
+/// A parsed YAML document.
 #[derive(Debug)]
 pub struct ObjectDocument {
     pub value: Value,
-    /// The first key that it has twice: the last value counts (`sigs.k8s.io/yaml`, `Unmarshal`).
+    /// The first duplicate key, if any. The last value wins (`sigs.k8s.io/yaml`, `Unmarshal`).
     pub repeated: Option<String>,
 }
 
-/// Reads one document.
-///
-/// # Errors
-/// It is no YAML; the text says why, in one line.
+/// Parses one document. Fails with a one-line reason if the YAML is invalid.
 pub fn read(text: &str) -> Result<ObjectDocument, String> {
     let reason = |error: Error| first_line(&error.to_string());
     let error = match serde_saphyr::from_str::<Value>(text) {
@@ -32,7 +29,7 @@ pub fn read(text: &str) -> Result<ObjectDocument, String> {
     Ok(ObjectDocument { value, repeated })
 }
 
-/// The documents of a stream: a line that begins with `---` starts one (YAML 1.2, section 9.1.2).
+/// Splits a stream into documents at lines that start with `---` (YAML 1.2, section 9.1.2).
 pub fn split(text: &str) -> Vec<String> {
     let mut documents = vec![String::new()];
     for line in text.lines() {
@@ -56,7 +53,7 @@ pub fn is_blank(text: &str) -> bool {
     text.lines().all(|line| line.trim().is_empty() || line.trim_start().starts_with('#'))
 }
 
-/// Whether a directory is for kustomize (`pkg/konfig`, `RecognizedKustomizationFileNames`): its other files are not what is installed.
+/// Whether a directory is a kustomization (`pkg/konfig`, `RecognizedKustomizationFileNames`), whose files are not installed as they are.
 pub fn is_for_kustomize(folder: &Path) -> bool {
     ["kustomization.yaml", "kustomization.yml", "Kustomization"].iter().any(|name| folder.join(name).is_file())
 }

@@ -1,10 +1,10 @@
-//! What containers download when they start, which they cannot do inside an air gap.
+//! Detects downloads in container commands, which fail inside an air gap.
 
 use std::net::IpAddr;
 
 use crate::printable;
 
-/// Programs that download packages, with the word that makes them do so.
+/// Package managers, each with the subcommand that downloads.
 const INSTALLERS: [(&str, &str); 12] = [
     ("apt", "install"),
     ("apt-get", "install"),
@@ -20,10 +20,10 @@ const INSTALLERS: [(&str, &str); 12] = [
     ("kubectl", "krew"),
 ];
 
-/// Programs that download what an address names.
+/// Commands that download a URL.
 const FETCHERS: [&str; 4] = ["curl", "wget", "git", "aria2c"];
 
-/// What the words of a command download: addresses outside the cluster, and `apt-get install`.
+/// Returns the downloads in a command: URLs outside the cluster, and calls such as `apt-get install`.
 pub fn of(words: &[&str]) -> Vec<String> {
     let bare = |word: &str| word.trim_matches(|letter: char| "\"'`;,(){}&|$".contains(letter)).to_owned();
     let words: Vec<String> = words.iter().map(|word| bare(word)).collect();
@@ -32,7 +32,7 @@ pub fn of(words: &[&str]) -> Vec<String> {
     for (at, word) in words.iter().enumerate() {
         let program = word.rsplit('/').next().unwrap_or_default();
         fetches |= FETCHERS.contains(&program);
-        // Options may stand between the two.
+        // Options may come between the command and its subcommand.
         let next = words.iter().skip(at + 1).find(|next| !next.starts_with('-'));
         if let Some((program, verb)) =
             INSTALLERS.iter().find(|(name, verb)| *name == program && next.is_some_and(|next| next == verb))
@@ -48,13 +48,13 @@ pub fn of(words: &[&str]) -> Vec<String> {
     found
 }
 
-/// Whether an address leads to a host that is known by a public name.
+/// Whether a URL has a public host name.
 fn is_outside(word: &str) -> bool {
     let Some(rest) = word.strip_prefix("https://").or_else(|| word.strip_prefix("http://")) else { return false };
     let authority = rest.split(['/', '?', '#']).next().unwrap_or_default();
     let host = authority.rsplit('@').next().unwrap_or_default();
     let host = if host.starts_with('[') { host } else { host.split(':').next().unwrap_or_default() };
-    // Names of Services, of this very pod, and those that a variable holds.
+    // Exclude Service names, the pod itself, and hosts taken from variables.
     let inside = ["svc", "local", "internal", "localhost"].iter().any(|end| host.rsplit('.').next() == Some(end));
     host.contains('.') && !inside && !host.contains(['$', '{', '[']) && host.parse::<IpAddr>().is_err()
 }

@@ -1,4 +1,4 @@
-//! A chart's directory as an archive: the same bytes for the same files, on every machine.
+//! Packs a chart directory into a reproducible archive: the same files give the same bytes on every machine.
 
 use std::fs;
 use std::io::{self, Read};
@@ -10,12 +10,12 @@ use super::archive::{ChartError, LARGEST, metadata};
 use super::ignore::{IgnoreRules, is_hidden_template};
 use crate::disk;
 
-/// 1980-01-01T00:00:00Z: what bundles have as the time of their entries.
+/// 1980-01-01T00:00:00Z, the timestamp that bundle entries also use.
 const TIME: u64 = 315_532_800;
-/// Directories in directories at most.
+/// Maximum directory depth.
 const DEEPEST: usize = 32;
 
-/// Why a directory cannot become an archive.
+/// An error while packing a chart directory.
 #[derive(Debug, thiserror::Error)]
 pub enum FolderError {
     #[error("{} cannot be read", .path.display())]
@@ -43,7 +43,7 @@ pub fn pack(folder: &Path) -> Result<Vec<u8>, FolderError> {
     };
     let mut files = Vec::new();
     collect(folder, "", &rules, 0, &mut files)?;
-    // Chart.yaml first, as Helm writes it; all else by name.
+    // Chart.yaml first, as Helm writes it, then the rest by name.
     files.sort_by_key(|path| (path != "Chart.yaml", path.clone()));
 
     let mut left = LARGEST;
@@ -56,10 +56,7 @@ pub fn pack(folder: &Path) -> Result<Vec<u8>, FolderError> {
     archive(&metadata.name, contents).map_err(|source| FolderError::Read { path: folder.to_owned(), source })
 }
 
-/// A chart of this name with these files, in this order.
-///
-/// # Errors
-/// A path is longer than an archive can have.
+/// Builds a chart archive with these files in this order. Fails if a path is too long for tar.
 pub fn archive(name: &str, files: impl IntoIterator<Item = (String, impl AsRef<[u8]>)>) -> io::Result<Vec<u8>> {
     let gzip = GzBuilder::new().mtime(0).operating_system(255).write(Vec::new(), Compression::none());
     let mut builder = tar::Builder::new(gzip);
@@ -74,7 +71,7 @@ pub fn archive(name: &str, files: impl IntoIterator<Item = (String, impl AsRef<[
     builder.into_inner()?.finish()
 }
 
-/// The files below a directory that are not ignored, by their paths from the chart's directory.
+/// Collects the files under a directory that are not ignored, by path relative to the chart.
 fn collect(
     folder: &Path,
     prefix: &str,
@@ -91,12 +88,12 @@ fn collect(
         let path = entry.path();
         let name = entry.file_name().into_string().map_err(|_| FolderError::Kind { path: path.clone() })?;
         let inside = if prefix.is_empty() { name } else { format!("{prefix}/{name}") };
-        // Follows links, as Helm does: what they lead to is carried in their place.
+        // Follow symlinks, as Helm does: the archive gets their targets.
         let kind = fs::metadata(&path).map_err(|source| FolderError::Read { path: path.clone(), source })?;
         if rules.ignores(&inside, kind.is_dir()) && inside != "Chart.yaml" {
             continue;
         }
-        // An empty one, such as .gitkeep, renders to nothing. It stays: locks have the digests of archives that contain it.
+        // Keep an empty hidden file such as .gitkeep: it renders to nothing, and existing locks have digests of archives that contain it.
         if is_hidden_template(&inside) && (kind.is_dir() || kind.len() > 0) {
             continue;
         }

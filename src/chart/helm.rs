@@ -1,7 +1,7 @@
-//! Charts as Helm renders them, by the very `helm` that a bundle carries.
+//! Renders charts with the `helm` binary from the bundle.
 //!
-//! Helm runs in a directory of its own, with nothing of the user's: neither settings nor plug-ins nor variables. It is
-//! [`confined`]: it has no network, and no other files.
+//! Helm runs in a private directory, without the user's settings, plugins or environment. It is [`confined`]: it has no access to the
+//! network or to other files.
 
 use std::fs;
 use std::io::{self, Read, Write};
@@ -19,18 +19,18 @@ use super::confined::{self, ConfineError};
 use crate::disk::{self, FileAccess};
 use crate::redact;
 
-/// A chart that is not rendered by then never will be.
+/// Timeout for rendering a chart.
 const PATIENCE: Duration = Duration::from_secs(120);
-/// Rendered manifests are at most this long, in bytes: etcd holds no object above 1.5 MiB.
+/// Maximum size of the rendered manifests in bytes. etcd stores no object above 1.5 MiB.
 const LONGEST_OUTPUT: u64 = 64 << 20;
-/// Of what Helm says when it fails, so many bytes are kept.
+/// Maximum number of bytes to keep of Helm's error output.
 const LONGEST_COMPLAINT: u64 = 64 << 10;
-/// So many lines of it are quoted.
+/// Maximum number of error lines to quote.
 const COMPLAINT_LINES: usize = 5;
-/// The largest `helm` that is unpacked, in bytes.
+/// Maximum size of the unpacked `helm` binary in bytes.
 const LARGEST_PROGRAM: u64 = 512 << 20;
 
-/// The directory in its own that `helm` may write to.
+/// The subdirectory that `helm` may write to.
 const HOME: &str = "home";
 
 /// Why a chart was not rendered.
@@ -54,7 +54,7 @@ pub enum HelmError {
     Refused { complaint: String },
 }
 
-/// A `helm` in a directory of its own, which goes when this is dropped.
+/// A `helm` binary in a temporary directory, which is removed on drop.
 #[derive(Debug)]
 pub struct Helm {
     folder: TempDir,
@@ -66,17 +66,17 @@ pub struct Helm {
 pub struct RenderOptions<'a> {
     pub name: &'a str,
     pub namespace: &'a str,
-    /// `v1.35.4`: charts ask for it.
+    /// The Kubernetes version that charts see: `v1.35.4`.
     pub kubernetes: &'a str,
-    /// Files of values, the later over the earlier.
+    /// Values files. Later ones override earlier ones.
     pub values: Vec<PathBuf>,
-    /// `key=value`, over all files.
+    /// `key=value` pairs that override all files.
     pub set: Vec<String>,
     pub skip_schema: bool,
 }
 
 impl Helm {
-    /// Unpacks `helm` from its release archive, in which it is in a directory named by its platform.
+    /// Unpacks `helm` from its release archive, where it is in a directory named after the platform.
     pub fn unpack(archive: impl Read) -> Result<Self, HelmError> {
         let folder = folder(&[std::env::temp_dir(), "/tmp".into(), "/var/tmp".into()], disk::may_run_programs)?;
         let program = folder.path().join("helm");
@@ -90,30 +90,29 @@ impl Helm {
         Ok(Self { folder, program })
     }
 
-    /// Keeps bytes as a file beside `helm`, such as a chart's archive; gives its path.
+    /// Saves a file, such as a chart archive, next to `helm` and returns its path.
     pub fn keep(&self, name: &str, mut bytes: impl Read) -> Result<PathBuf, HelmError> {
-        // Names come from a bundle.
+        // The name comes from a bundle and is untrusted.
         let name: String = name.chars().map(|letter| if letter == '/' { '-' } else { letter }).collect();
         let path = self.folder.path().join(format!("kept-{name}"));
-        // One chart after the other is kept under the same name.
+        // Successive charts reuse the same name.
         match fs::remove_file(&path) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(HelmError::Unpack(error)),
             _ => {}
         }
-        // Values may hold passwords.
+        // Values may contain passwords.
         let mut file = disk::create_new(&path, FileAccess::Private).map_err(HelmError::Unpack)?;
         io::copy(&mut bytes, &mut file).map_err(HelmError::Unpack)?;
         file.flush().and_then(|()| confined::hand_over(&path)).map_err(HelmError::Unpack)?;
         Ok(path)
     }
 
-    /// Everything that would be installed, as YAML: hooks and custom resource definitions too.
+    /// Renders everything that would be installed as YAML, including hooks and CRDs.
     pub async fn template(&self, chart: &Path, release: &RenderOptions<'_>) -> Result<String, HelmError> {
         let folder = self.folder.path();
         let home = folder.join(HOME);
         let mut command = Command::new("/bin/sh");
-        // What a template may take of memory and of the CPU's time: 8 GiB of addresses, of which a Go program
-        // touches a small part, and a minute.
+        // Limit templates to one minute of CPU time and 8 GiB of address space, of which a Go process touches only a small part.
         command.args(["-c", "ulimit -v 8388608; ulimit -t 60; exec \"$0\" \"$@\""]).arg(&self.program);
         command.arg("template").arg(release.name).arg(chart).arg("--include-crds");
         command.args(["--namespace", release.namespace, "--kube-version", release.kubernetes]);
@@ -137,7 +136,7 @@ impl Helm {
     }
 }
 
-/// Writes the program of a release archive, in which it is in a directory named by its platform.
+/// Extracts the `helm` binary from its release archive, where it is in a directory named after the platform.
 pub fn extract(archive: impl Read, program: &mut impl Write) -> Result<(), HelmError> {
     let mut archive = tar::Archive::new(MultiGzDecoder::new(archive).take(2 * LARGEST_PROGRAM));
     for entry in archive.entries().map_err(HelmError::Unpack)? {
@@ -150,7 +149,7 @@ pub fn extract(archive: impl Read, program: &mut impl Write) -> Result<(), HelmE
     Err(HelmError::NoProgram)
 }
 
-/// A new directory in the first of these places where programs may be run: `/tmp` is often mounted without that.
+/// Creates a directory in the first of `places` that allows execution. `/tmp` is often mounted `noexec`.
 fn folder(places: &[PathBuf], may_run_programs: fn(&Path) -> bool) -> Result<TempDir, HelmError> {
     let make = |place: &PathBuf| tempfile::Builder::new().prefix("kk-helm-").tempdir_in(place);
     let mut failed = None;
@@ -169,7 +168,7 @@ async fn run(mut child: Child) -> Result<String, HelmError> {
     let (output, complaint) = tokio::join!(
         async {
             let output = read(stdout, LONGEST_OUTPUT + 1).await.map(|(output, _)| output);
-            // A chart that says too much is not listened to any longer.
+            // Kill Helm if its output exceeds the limit.
             if output.as_ref().is_ok_and(|output| output.len() as u64 > LONGEST_OUTPUT) {
                 let _ = child.start_kill();
             }
@@ -177,7 +176,7 @@ async fn run(mut child: Child) -> Result<String, HelmError> {
         },
         async {
             let (complaint, rest) = read(stderr, LONGEST_COMPLAINT).await?;
-            // What follows is passed over, so that the program does not wait for a reader.
+            // Drain the rest, so that the process does not block on a full pipe.
             if let Some(mut rest) = rest {
                 let _ = tokio::io::copy(&mut rest, &mut tokio::io::sink()).await;
             }
@@ -200,7 +199,7 @@ async fn run(mut child: Child) -> Result<String, HelmError> {
     Ok(String::from_utf8_lossy(&output).into_owned())
 }
 
-/// At most so many bytes of a pipe, and the pipe.
+/// Reads at most `limit` bytes from a pipe, and returns them with the pipe.
 async fn read<P: AsyncRead + Unpin>(pipe: Option<P>, limit: u64) -> io::Result<(Vec<u8>, Option<P>)> {
     let mut bytes = Vec::new();
     let Some(pipe) = pipe else { return Ok((bytes, None)) };

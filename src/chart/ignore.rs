@@ -1,10 +1,10 @@
-//! `.helmignore`: which files of a chart's directory do not go into its archive.
+//! `.helmignore`: the files of a chart directory that are excluded from its archive.
 //!
-//! As Helm reads it (its package `ignore`): a pattern a line, `#` begins a comment; a pattern with a slash is of the
-//! whole path, one without of the last part; one that ends with a slash is of directories; `!` takes back.
+//! The syntax follows Helm's `ignore` package: one pattern per line, and `#` starts a comment. A pattern with a slash matches the whole
+//! path; one without matches the last segment. A trailing slash matches only directories, and `!` negates.
 //!
-//! Up to Helm 4.2, `!` leaves out everything that does not fit its pattern, which takes even `Chart.yaml` out of nearly every chart.
-//! Helm's main branch has `!` as Git has it, and so has this module.
+//! Up to Helm 4.2, `!` excludes everything that does not match its pattern, which removes even `Chart.yaml` from nearly every chart. This
+//! module treats `!` as Git and Helm's main branch do.
 
 /// The patterns of one file.
 #[derive(Debug, Default)]
@@ -15,12 +15,12 @@ struct IgnoreRule {
     pattern: String,
     negated: bool,
     folders: bool,
-    /// Of the whole path rather than of its last part.
+    /// Matches the whole path instead of its last segment.
     anchored: bool,
 }
 
 impl IgnoreRules {
-    /// Reads the text of a `.helmignore`.
+    /// Parses a `.helmignore`.
     pub fn parse(text: &str) -> Self {
         let rule = |line: &str| {
             let line = line.trim();
@@ -36,25 +36,24 @@ impl IgnoreRules {
         Self(text.trim_start_matches('\u{feff}').lines().filter_map(rule).collect())
     }
 
-    /// Whether a path, relative to the chart's directory, is left out.
+    /// Whether a path, relative to the chart directory, is excluded.
     pub fn ignores(&self, path: &str, folder: bool) -> bool {
         let last = path.rsplit('/').next().unwrap_or(path);
         let fits = |rule: &&IgnoreRule| {
             (folder || !rule.folders)
                 && matches(rule.pattern.as_bytes(), if rule.anchored { path } else { last }.as_bytes())
         };
-        // The last rule that fits decides.
+        // The last matching rule wins.
         self.0.iter().rev().find(fits).is_some_and(|rule| !rule.negated)
     }
 }
 
-/// Whether Helm leaves a path out whatever the rules say (`AddDefaults`): hidden files of editors and systems among the templates, such
-/// as `templates/.DS_Store`, are none.
+/// Whether Helm always excludes this path (`AddDefaults`): hidden files among the templates, such as `templates/.DS_Store`.
 pub fn is_hidden_template(path: &str) -> bool {
     path.strip_prefix("templates/.").is_some_and(|rest| !rest.is_empty() && !rest.contains('/'))
 }
 
-/// Shell patterns without `**`: neither `*` nor `?` nor `[…]` stands for a slash. Time is the product of the lengths.
+/// Matches shell patterns without `**`: `*`, `?` and `[…]` never match a slash. Takes time proportional to the product of the lengths.
 fn matches(pattern: &[u8], text: &[u8]) -> bool {
     let (mut at, mut to) = (0, 0);
     let mut star: Option<(usize, usize)> = None;
@@ -74,7 +73,7 @@ fn matches(pattern: &[u8], text: &[u8]) -> bool {
         };
         match (step, star) {
             (Some(step), _) => (at, to) = (at + step, to + 1),
-            // The last star takes one letter more.
+            // Backtrack: the last `*` consumes one more byte.
             (None, Some((from, taken))) if text.get(taken).is_some_and(|letter| *letter != b'/') => {
                 star = Some((from, taken + 1));
                 (at, to) = (from + 1, taken + 1);
@@ -84,7 +83,7 @@ fn matches(pattern: &[u8], text: &[u8]) -> bool {
     }
 }
 
-/// How long the class is that a pattern begins with, if the letter is of it: `[a-z_]`, `[^0-9]`.
+/// Returns the length of the character class at the start of `pattern`, such as `[a-z_]` or `[^0-9]`, if it matches `letter`.
 fn class(pattern: &[u8], letter: u8) -> Option<usize> {
     let end = pattern.iter().skip(2).position(|byte| *byte == b']')? + 2;
     let inside = pattern.get(1..end)?;

@@ -1,8 +1,8 @@
-//! The images that Kubernetes objects ask for, found in their YAML.
+//! Finds the images that Kubernetes objects refer to in their YAML.
 //!
-//! What runs names its images in many places: containers of every workload kind, custom resources, arguments and
-//! variables by which one program tells another what to start. What is written where images belong is certain; what
-//! only looks like an image, in a ConfigMap say, is told apart as possible.
+//! Images appear in the containers of every workload kind, in custom resources, and in arguments and variables that tell a controller what
+//! to start. A reference in an image field is certain. Text that only looks like an image, in a ConfigMap for example, is marked as
+//! possible.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +16,7 @@ use crate::application::compose;
 use crate::oci::Reference;
 use crate::printable;
 
-/// Values in values, at most; Kubernetes' own objects have about twenty.
+/// Maximum nesting depth. Kubernetes' own objects reach about twenty.
 const DEEPEST: usize = 64;
 
 /// The keys of drivers in the objects of NVIDIA's GPU Operator; `spec` is that of an NVIDIADriver.
@@ -26,27 +26,27 @@ fn has_base_tag(driver: &Map<String, Value>) -> bool {
     with_name(driver).is_some_and(|image| image.digest().is_none())
 }
 
-/// An image that an object names.
+/// An image that an object refers to.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct NamedImage {
     pub image: Reference,
-    /// `Deployment kube-system/coredns`, and the field where it is not a container's.
+    /// The object, such as `Deployment kube-system/coredns`, plus the field if it is not a container's image.
     pub place: String,
-    /// Whether it will be asked for; else it may be.
+    /// Whether the image is certain to be pulled, rather than only possibly.
     pub certain: bool,
 }
 
-/// What was found in a stream of YAML documents.
+/// The result of searching a YAML stream.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FoundImages {
     pub images: BTreeSet<NamedImage>,
-    /// What could not be read, a line each.
+    /// Parse errors, one line each.
     pub faults: Vec<String>,
-    /// What will not be as its author thinks, a sentence each.
+    /// Warnings about things that will not work as the author expects, one sentence each.
     pub warnings: BTreeSet<String>,
 }
 
-/// What a stream of YAML documents names. Documents are read one by one, so that one which is wrong hides no other.
+/// Finds the images in a YAML stream. Parses each document separately, so that an invalid one does not hide the others.
 pub fn in_yaml(text: &str) -> FoundImages {
     let mut found = FoundImages::default();
     for (index, text) in documents::split(text).into_iter().enumerate() {
@@ -88,7 +88,7 @@ fn in_compose(file: &Value, found: &mut FoundImages) {
     }
 }
 
-/// The file that tells kustomize what to do with others (`types.Kustomization`); it is no object of a cluster.
+/// Whether this is a kustomization file (`types.Kustomization`), which is not a cluster object.
 fn is_kustomization(object: &Value) -> bool {
     let group = object.get("apiVersion").and_then(Value::as_str).unwrap_or_default();
     group.starts_with("kustomize.config.k8s.io/")
@@ -103,7 +103,7 @@ fn describe(object: &Value) -> String {
     format!("{} {name}", text(object, "kind")).trim().to_owned()
 }
 
-/// The images that one object names; of a list, those of each of its objects.
+/// Collects the images of one object, or of each item of a list.
 fn in_object(object: &Value, found: &mut FoundImages) {
     let text = |value: &Value, key: &str| value.get(key).and_then(Value::as_str).unwrap_or_default().to_owned();
     let kind = text(object, "kind");
@@ -114,13 +114,13 @@ fn in_object(object: &Value, found: &mut FoundImages) {
     let hook = object.pointer("/metadata/annotations").map(|all| text(all, "helm.sh/hook")).unwrap_or_default();
     let mut search = ImageSearch {
         object: describe(object),
-        // What has no kind is no object, and only `helm test` runs its own.
+        // A document without a kind is not an object, and test hooks run only with `helm test`.
         certain: !kind.is_empty() && !hook.split(',').any(|one| one.trim().starts_with("test")),
         is_nvidia: text(object, "apiVersion").starts_with("nvidia.com/"),
         found,
     };
     match kind.as_str() {
-        // Descriptions of fields, not fields; and what nobody wants to see quoted.
+        // CRDs only describe fields, and Secrets must not be quoted in messages.
         "CustomResourceDefinition" | "Secret" => {}
         "ConfigMap" => {
             for (key, value) in object.get("data").and_then(Value::as_object).into_iter().flatten() {
@@ -156,7 +156,7 @@ impl ImageSearch<'_> {
 
     fn fields(&mut self, fields: &Map<String, Value>, depth: usize) {
         let certain = self.certain;
-        // An operator starts nothing for a component that is switched off.
+        // An operator starts nothing for a disabled component.
         self.certain &= fields.get("enabled") != Some(&Value::Bool(false));
         let named = with_name(fields);
         match named.clone() {
@@ -234,7 +234,7 @@ impl ImageSearch<'_> {
             let text = |key: &str| variable.get(key).and_then(Value::as_str).unwrap_or_default();
             self.setting(text("name"), text("value"));
         }
-        // Whatever else an operator's own container has.
+        // Also search the other fields that an operator's container type may have.
         let known = ["image", "args", "command", "env"];
         for (key, value) in container.as_object().into_iter().flatten() {
             if !known.contains(&key.as_str()) {
@@ -263,7 +263,7 @@ impl ImageSearch<'_> {
         }
     }
 
-    /// What an argument or a variable is set to.
+    /// Checks the value of an argument or variable.
     fn setting(&mut self, name: &str, value: &str) {
         if let Some(image) = plausible(value) {
             let strong = is_strong(value);
@@ -271,12 +271,12 @@ impl ImageSearch<'_> {
                 self.add(image, name.trim_start_matches('-'), strong || is_about_images(name) && value.contains(':'));
             }
         } else if value.contains([',', ';', '=', '"', ' ', '\n']) {
-            // A list of images, of which a program may start each.
+            // A list of images, any of which may be started.
             self.free_text(name.trim_start_matches('-'), value, is_about_images(name));
         }
     }
 
-    /// A file or a setting of a ConfigMap. What it names is only possible: it may be an example, or for another case.
+    /// Searches a ConfigMap value. Its images are only possible: they may be examples or meant for another configuration.
     fn file(&mut self, key: &str, text: &str) {
         self.free_text(key, text, is_about_images(key));
         for line in text.lines() {
@@ -291,7 +291,7 @@ impl ImageSearch<'_> {
             let values = documents::read(text).map(|document| below_hub(&document.value)).unwrap_or_default();
             values.into_iter().for_each(|image| self.add(image, key, false));
         }
-        // A pod that a program starts from this text names its images as every pod does.
+        // The text may be a pod template that a controller starts, with the usual image fields.
         if !text.contains("containers") && !text.contains("Containers") {
             return;
         }
@@ -301,7 +301,7 @@ impl ImageSearch<'_> {
         }
     }
 
-    /// Words of a text that are unmistakable, and only as possible; where the text is about images, all that can be one.
+    /// Adds unmistakable references in free text as possible images. With `about_images`, adds every plausible reference.
     fn free_text(&mut self, key: &str, text: &str, about_images: bool) {
         let apart = |letter: char| letter.is_whitespace() || "\"'`,;=()[]{}<>|".contains(letter);
         for word in text.split(apart) {

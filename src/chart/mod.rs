@@ -1,5 +1,4 @@
-//! Helm charts: archives that are read with care, directories that become archives, repositories of them, and the images
-//! that they ask for.
+//! Helm charts: safe reading of archives, packing of directories, repositories, and image discovery.
 
 pub(crate) mod archive;
 pub(crate) mod confined;

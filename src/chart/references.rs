@@ -1,4 +1,4 @@
-//! Texts that name images: one reference, its parts, and plain lists, such as people keep beside a release.
+//! Recognizes image references: whole, split into fields, or in the plain lists that often accompany a release.
 
 use std::collections::BTreeSet;
 
@@ -7,10 +7,10 @@ use serde_json::{Map, Value};
 use super::images::NamedImage;
 use crate::oci::Reference;
 
-/// Longer texts are no references (distribution project, `NameTotalLengthMax` and a digest).
+/// Maximum length of a reference (distribution project: `NameTotalLengthMax` plus a digest).
 const LONGEST: usize = 400;
 
-/// The images of a plain list: one in each line, with comments after `#`. `None` where a line says something else.
+/// Parses a list with one image per line and `#` comments. Returns `None` if any line is something else.
 pub fn in_list(text: &str) -> Option<BTreeSet<NamedImage>> {
     let mut found = BTreeSet::new();
     for (index, line) in text.lines().enumerate() {
@@ -33,7 +33,7 @@ fn text(fields: &Map<String, Value>, key: &str) -> String {
     }
 }
 
-/// `repository` with `tag` or `digest`, as charts and custom resources write an image; `registry` may stand apart.
+/// Reads an image written as `repository` with `tag` or `digest`, as in charts and custom resources. `registry` may be a separate field.
 pub(super) fn in_parts(fields: &Map<String, Value>) -> Option<Reference> {
     let (tag, digest) = (text(fields, "tag"), text(fields, "digest"));
     if tag.is_empty() && digest.is_empty() {
@@ -42,7 +42,7 @@ pub(super) fn in_parts(fields: &Map<String, Value>) -> Option<Reference> {
     whole(&text(fields, "registry"), &text(fields, "repository"), &tag, &digest)
 }
 
-/// `image` with `version` or `tag`, where `repository` or `registry` is what comes before its name.
+/// Reads an image written as `image` with `version` or `tag`, with `repository` or `registry` as its prefix.
 pub(super) fn with_name(fields: &Map<String, Value>) -> Option<Reference> {
     let either =
         |one: &str, other: &str| [text(fields, one), text(fields, other)].into_iter().find(|text| !text.is_empty());
@@ -52,7 +52,7 @@ pub(super) fn with_name(fields: &Map<String, Value>) -> Option<Reference> {
     whole(&place, &name, tag, digest).filter(|_| !name.contains([':', '@']))
 }
 
-/// The images of values in which `hub` and `tag`, often those of `global`, complete each plain `image`. Istio writes them so.
+/// Finds Istio-style images, where `hub` and `tag`, often under `global`, complete each plain `image`.
 pub(super) fn below_hub(values: &Value) -> Vec<Reference> {
     fn search(value: &Value, outer: &[String; 3], found: &mut Vec<Reference>) {
         let Some(fields) = value.as_object() else { return };
@@ -89,25 +89,25 @@ pub(super) fn whole(registry: &str, repository: &str, tag: &str, digest: &str) -
     (!repository.is_empty() && image.len() <= LONGEST).then(|| image.parse().ok()).flatten()
 }
 
-/// Whether a name says that it names an image; not what merely goes with one (`imagePullPolicy`).
+/// Whether a field name suggests an image, as opposed to a related setting such as `imagePullPolicy`.
 pub(super) fn is_about_images(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
     name.contains("image") && !name.contains("pullpolicy") && !name.contains("pull-policy") && !name.contains("secret")
 }
 
-/// A reference with something that tells it from a plain word: a slash, a tag or a digest.
+/// Parses a reference only if a slash, tag or digest distinguishes it from a plain word.
 pub(super) fn plausible(text: &str) -> Option<Reference> {
     let text = text.trim();
     let telling = text.contains(['/', ':', '@']) && text.len() <= LONGEST && !text.starts_with(['/', '.', '-']);
     telling.then(|| text.parse().ok()).flatten()
 }
 
-/// A reference that can hardly be anything else: with a registry's host name, a path, and a tag or a digest.
+/// Whether `text` is almost certainly a reference: it has a registry host, a path, and a tag or digest.
 pub(super) fn is_strong(text: &str) -> bool {
     let Some((host, path)) = text.split_once('/') else { return false };
     let named = host.contains('.') && host.contains(|letter: char| letter.is_ascii_alphabetic()) || host == "localhost";
     let pinned = path.rsplit('/').next().is_some_and(|last| last.contains([':', '@']));
-    // host:port/path:tag, where the tag is a port, is an address of something else.
+    // host:port/path:tag with a port as the tag is some other kind of address.
     named && pinned && plausible(text).is_some()
 }
 

@@ -1,4 +1,4 @@
-//! Repositories of charts: where an HTTP repository's index says that a chart lies, and what registries call it.
+//! Chart repositories: finds charts in the index of an HTTP repository, and names them in OCI registries.
 
 use std::fmt;
 
@@ -11,22 +11,22 @@ use crate::cluster::names::chart_version;
 use crate::digest::Digest;
 use crate::printable;
 
-/// The largest index that is read, in bytes. The largest public ones have about 20 MB.
+/// Maximum index size in bytes. The largest public indexes have about 20 MB.
 pub const LARGEST_INDEX: usize = 32 << 20;
-/// So much of an index may be repetitions by aliases: a few lines can stand for a million others.
+/// Limit for YAML alias expansion in an index: a few lines can expand to a million.
 const MOST_REPEATED: usize = 20_000;
-/// Of a chart's archive in a registry (Helm's documentation, "Helm Registries", "Chart archive").
+/// The media type of a chart archive in a registry (Helm documentation, "Helm Registries", "Chart archive").
 pub const ARCHIVE_MEDIA_TYPE: &str = "application/vnd.cncf.helm.chart.content.v1.tar+gzip";
 
-/// Where a chart's archive lies.
+/// The location of a chart archive.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PublishedChart {
     pub url: String,
-    /// As the index has it, where it has one.
+    /// The digest from the index, if it has one.
     pub digest: Option<Digest>,
 }
 
-/// Why an index does not say where a chart is.
+/// An error while looking up a chart in an index.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RepositoryError {
     #[error("its index.yaml cannot be read: {reason}")]
@@ -53,12 +53,12 @@ struct ChartVersion {
     digest: Option<String>,
 }
 
-/// The address of a repository's index.
+/// Returns the URL of a repository's index.
 pub fn index_url(repository: &str) -> String {
     format!("{}/index.yaml", repository.trim_end_matches('/'))
 }
 
-/// The versions of a chart in the text of an index. Of all other charts nothing is kept.
+/// Parses the versions of one chart from an index, and discards all other charts.
 fn versions(index: &str, name: &str) -> Result<Vec<ChartVersion>, RepositoryError> {
     let budget = serde_saphyr::budget! {
         max_events: 20_000_000,
@@ -74,7 +74,7 @@ fn versions(index: &str, name: &str) -> Result<Vec<ChartVersion>, RepositoryErro
     .ok_or_else(|| RepositoryError::NoChart { name: name.into() })
 }
 
-/// The highest version of a chart; one that is made for trials only where there is no other, as Helm has it.
+/// Returns the highest version of a chart. Like Helm, picks a prerelease only if there is no other version.
 pub fn newest(index: &str, name: &str) -> Result<String, RepositoryError> {
     let all = versions(index, name)?.into_iter();
     let known = all.filter_map(|one| Some((chart_version(&one.version)?, one.version)));
@@ -105,12 +105,12 @@ pub fn find(index: &str, repository: &str, name: &str, version: &str) -> Result<
     Ok(PublishedChart { url: url.into(), digest: digest.and_then(|hex| Digest::from_hex(hex).ok()) })
 }
 
-/// The tag of a chart's version in a registry: tags cannot have a plus sign, for which Helm writes an underscore.
+/// Returns the registry tag for a chart version. Tags cannot contain `+`, so Helm writes `_`.
 pub fn tag(version: &str) -> String {
     version.replace('+', "_")
 }
 
-/// The versions of one chart, looked for in an index and then in its `entries`.
+/// Finds the versions of one chart: first in the index, then in its `entries`.
 struct Fields<'a> {
     name: &'a str,
     inside: bool,

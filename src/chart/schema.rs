@@ -11,7 +11,7 @@ use crate::printable;
 
 /// The flag with which Helm 3.16 and later ignore schemas.
 pub const SKIP: &str = "--skip-schema-validation";
-/// Charts within charts, at most.
+/// Maximum nesting depth of subcharts.
 const DEEPEST: usize = 4;
 
 /// The first URL that a schema of this archive, or of a chart in it, refers to.

@@ -1,4 +1,4 @@
-//! The images in a chart's default values: a guess, for where the chart cannot be rendered.
+//! Guesses the images of a chart from its default values, for charts that cannot be rendered.
 
 use std::collections::BTreeSet;
 
@@ -8,11 +8,11 @@ use super::ChartContents;
 use super::images::NamedImage;
 use super::references::{in_parts, plausible, whole, with_name};
 
-/// Values in values, at most.
+/// Maximum nesting depth.
 const DEEPEST: usize = 64;
 
-/// What `values.yaml` of a chart, and of the charts in it, names as images. None of it is certain: values may be for
-/// what is switched off, and templates may name images that no value holds.
+/// Returns the images in the `values.yaml` of a chart and its subcharts. None is certain: values may belong to disabled features, and
+/// templates may use images that are in no value.
 pub fn images(archive: &ChartContents) -> BTreeSet<NamedImage> {
     let mut found = BTreeSet::new();
     let version = archive.metadata.app_version.as_deref().unwrap_or_default();
@@ -44,7 +44,7 @@ fn search(value: &Value, place: &str, version: &str, depth: usize, found: &mut B
     }
 }
 
-/// Charts leave the tag empty where it is the version of what they install.
+/// Charts leave the tag empty if it equals the version of the application.
 fn at_version(fields: &Map<String, Value>, version: &str) -> Option<crate::oci::Reference> {
     let text = |key: &str| fields.get(key).and_then(Value::as_str).unwrap_or_default().trim();
     let empty = |value: &Value| value.is_null() || value.as_str() == Some("");

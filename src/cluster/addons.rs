@@ -1,4 +1,4 @@
-//! What is installed once the cluster stands: addons, storage, KubeSphere.
+//! Software that is installed once the cluster is up: addons, storage, KubeSphere.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -30,7 +30,7 @@ pub struct Addon {
 }
 
 impl Addon {
-    /// Whether the cluster file says what it consists of. Of all others the bundle does.
+    /// Whether the cluster file gives the source of the addon. Otherwise it comes from the bundle.
     pub fn has_source(&self) -> bool {
         let names = |chart: &AddonChart| !chart.name.is_empty() || !chart.path.is_empty();
         self.sources.yaml.is_some() || self.sources.chart.as_ref().is_some_and(names)
@@ -47,7 +47,7 @@ impl Default for Addon {
             sources: AddonSources::default(),
             retries: 0,
             delay: 0,
-            // Helm's own default, and as much again for images that are pulled.
+            // Helm's default timeout, doubled to allow for image pulls.
             timeout: 600,
             implied: None,
             known: false,
@@ -60,19 +60,19 @@ impl Default for Addon {
 pub enum Implied {
     /// The network plugin.
     Cilium,
-    /// Further networks for pods.
+    /// Additional networks for pods.
     Multus,
-    /// Volumes for monitoring and logging, where no storage class is named.
+    /// Volumes for monitoring and logging, if no storage class is set.
     Storage,
     Monitoring,
     Logging,
-    /// Labels that name the hardware of nodes.
+    /// Node labels that describe the hardware.
     NodeFeatures,
     KubeSphere,
 }
 
 impl Implied {
-    /// The addon that the bundle has for it.
+    /// Returns the name of the addon in the bundle.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Cilium => "cilium",
@@ -85,7 +85,7 @@ impl Implied {
         }
     }
 
-    /// Those of a cluster file, in the order in which they are installed.
+    /// Returns the addons that a cluster file implies, in installation order.
     pub fn of(spec: &ClusterSpec) -> Vec<Self> {
         let (monitoring, logging) = (&spec.monitoring, &spec.logging);
         let storage = (monitoring.enabled && monitoring.storage_class.is_empty())

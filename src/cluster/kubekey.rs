@@ -1,15 +1,15 @@
-//! Fields that mean something else here than with KubeKey 3: for its users, who bring their files.
+//! Fields that behave differently than in KubeKey 3, for users who bring their existing files.
 //!
-//! The reference is made of these rows, and a test holds them against the defaults of both: a field whose default differs has a row.
+//! The reference is generated from these rows. A test compares the defaults of both tools and requires a row for each difference.
 
 use Replacement::{Default, Does, LeftOut, Refused};
 
-/// Fields that KubeKey 3 acts upon in another way than kk.
+/// Fields that KubeKey 3 and kk handle differently.
 #[derive(Clone, Copy, Debug)]
 pub struct Difference {
-    /// Such as `spec.kubernetes.proxyMode`; a group of fields stands for all that are below it.
+    /// Such as `spec.kubernetes.proxyMode`. A parent path covers all fields below it.
     pub paths: &'static [&'static str],
-    /// KubeKey's default, or what it does.
+    /// KubeKey's default or behavior.
     pub kubekey: &'static str,
     pub here: Replacement,
     pub why: &'static str,
@@ -18,13 +18,13 @@ pub struct Difference {
 /// What kk does instead.
 #[derive(Clone, Copy, Debug)]
 pub enum Replacement {
-    /// It has another default: the schema's.
+    /// kk has a different default, given in the schema.
     Default,
-    /// It has no default. Where the field is left out, it does this.
+    /// kk has no default. The text says what happens if the field is omitted.
     LeftOut(&'static str),
-    /// It has the same default, and does this.
+    /// kk has the same default. The text says how it behaves.
     Does(&'static str),
-    /// It refuses files that use the field, before it touches a host.
+    /// kk rejects files that use the field, before it touches a host.
     Refused,
 }
 
@@ -39,7 +39,7 @@ const fn row(
     Difference { paths, kubekey, here, why }
 }
 
-/// All of them, in the order of the cluster file.
+/// All differences, in the order of the cluster file.
 pub const DIFFERENCES: &[Difference] = &[
     row(
         &["spec.hosts[].port"],

@@ -136,11 +136,11 @@ pub struct Switch {
 }
 
 impl ContainerManager {
-    /// Where the kubelet and `crictl` reach it.
+    /// Returns the socket that the kubelet and `crictl` use.
     pub const fn socket(self) -> &'static str {
         match self {
             Self::Containerd => "unix:///run/containerd/containerd.sock",
-            // That of the adapter, cri-dockerd.
+            // The socket of the cri-dockerd adapter.
             Self::Docker => "unix:///run/cri-dockerd.sock",
             Self::Crio => "unix:///run/crio/crio.sock",
             Self::Isula => "unix:///run/isulad.sock",

@@ -1,10 +1,10 @@
-//! A cluster without one of its hosts, and what its file must lose for that.
+//! Removes a host from a cluster, and lists the edits that its cluster file needs.
 
 use super::{Cluster, ClusterFile, ranges};
 use crate::yaml::{ParsedFile, YamlPath};
 
 impl Cluster {
-    /// The cluster as it will be once this host has left it: the file without the host and without its roles.
+    /// Returns the cluster without this host and its roles.
     pub fn without(&self, name: &str) -> Self {
         let mut rest = self.clone();
         rest.spec.hosts.retain(|host| host.name != name);
@@ -15,8 +15,8 @@ impl Cluster {
     }
 }
 
-/// What has to leave a cluster file with a host, place by place in the order of the file. `source` is the file, `file`
-/// what was read from it. No line's content is repeated: a host's may hold a password.
+/// Lists what to remove from a cluster file along with a host, in file order. `file` is the parsed form of `source`. Never quotes a line,
+/// because it may contain a password.
 pub fn lines_to_take_out(source: &ParsedFile, file: &ClusterFile, name: &str) -> Vec<String> {
     let mut found: Vec<(usize, String)> = Vec::new();
     let mut add = |path: &YamlPath, what: String| {

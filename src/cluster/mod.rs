@@ -1,5 +1,5 @@
-//! The Cluster kind: where a platform goes. KubeKey's `kubekey.kubesphere.io/v1alpha2`, with every field of its 3.x
-//! line, so that a team's files load as they are; what `kk` adds are further fields.
+//! The Cluster kind: where a platform is installed. It is KubeKey's `kubekey.kubesphere.io/v1alpha2` with all 3.x fields, so that existing
+//! files load unchanged, plus the fields that `kk` adds.
 
 mod addons;
 mod backups;

@@ -1,4 +1,4 @@
-//! Metrics, alerts, dashboards and logs. All of it is kk's.
+//! Settings for metrics, alerts, dashboards and logs. All are specific to kk.
 
 use schemars::JsonSchema;
 use secrecy::SecretString;

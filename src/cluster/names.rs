@@ -1,4 +1,4 @@
-//! What names, labels, versions and addresses may look like.
+//! Syntax checks for names, labels, versions and addresses.
 
 use std::net::IpAddr;
 
@@ -7,7 +7,7 @@ const NAME_LENGTH: usize = 253;
 /// Longest label of a DNS name, and longest name or value of a Kubernetes label.
 const LABEL_LENGTH: usize = 63;
 
-/// Whether a text is a DNS name in lower-case letters, as names of nodes are (RFC 1123, "subdomain" in Kubernetes).
+/// Whether `text` is a lowercase DNS name, as node names must be (RFC 1123, "subdomain" in Kubernetes).
 pub fn is_dns_name(text: &str) -> bool {
     let label = |label: &str| {
         !label.is_empty()
@@ -19,7 +19,7 @@ pub fn is_dns_name(text: &str) -> bool {
     text.len() <= NAME_LENGTH && text.split('.').all(label)
 }
 
-/// Whether a name means each machine itself (RFC 6761, section 6.3; `/etc/hosts` of distributions).
+/// Whether a name resolves to the local machine (RFC 6761, section 6.3; `/etc/hosts` of distributions).
 pub fn is_loopback(name: &str) -> bool {
     let mut labels = name.split('.');
     labels.next() == Some("localhost")
@@ -27,7 +27,7 @@ pub fn is_loopback(name: &str) -> bool {
         || ["ip6-localhost", "ip6-loopback"].contains(&name)
 }
 
-/// Whether a text is an address, or a name that may resolve to one.
+/// Whether `text` is an IP address or a DNS name.
 pub fn is_host(text: &str) -> bool {
     text.parse::<IpAddr>().is_ok() || is_dns_name(&text.to_lowercase())
 }
@@ -70,12 +70,12 @@ fn is_label_name(text: &str) -> bool {
         && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte))
 }
 
-/// Whether a text can name a cluster or a manifest; directories are named like it.
+/// Whether `text` is a valid cluster or manifest name. It is also used as a directory name.
 pub fn is_object_name(text: &str) -> bool {
     is_label_name(text)
 }
 
-/// What is wrong with the spelling of a Kubernetes version, if anything: `v1.35.4`, with `-k3s` and the like behind.
+/// Returns the syntax error in a Kubernetes version, if any. Valid: `v1.35.4`, optionally with a suffix such as `-k3s`.
 pub fn version_trouble(text: &str) -> Option<String> {
     let Some(bare) = text.strip_prefix('v') else {
         let with_v = format!("v{text}");
@@ -93,7 +93,7 @@ pub fn version_trouble(text: &str) -> Option<String> {
     }
 }
 
-/// The version of a chart as Helm reads it: `1.0` and `v1` are `1.0.0`.
+/// Parses a chart version as Helm does: `1.0` and `v1` mean `1.0.0`.
 pub fn chart_version(text: &str) -> Option<semver::Version> {
     let bare = text.strip_prefix('v').unwrap_or(text);
     let (numbers, rest) = bare.split_at(bare.find(['-', '+']).unwrap_or(bare.len()));

@@ -27,14 +27,14 @@ pub struct Network {
 }
 
 impl NetworkPlugin {
-    /// Whether an addon brings the network: nodes become ready only after it.
+    /// Whether an addon provides the network, so that nodes become Ready only after it is installed.
     pub const fn is_addon(self) -> bool {
         matches!(self, Self::None | Self::Cilium)
     }
 }
 
 impl Network {
-    /// The ranges of pods: the IPv4 one, and the IPv6 one of a dual-stack cluster.
+    /// Returns the IPv4 pod CIDR and, for a dual-stack cluster, the IPv6 one.
     pub fn pods(&self) -> (&str, Option<&str>) {
         match self.kube_pods_cidr.split_once(',') {
             Some((first, second)) => (first.trim(), Some(second.trim())),

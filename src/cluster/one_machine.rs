@@ -1,14 +1,14 @@
-//! The cluster file of a single machine on which `kk` runs: short, for somebody who goes on with it.
+//! Generates a short, editable cluster file for the single machine that `kk` runs on.
 
 use std::net::IpAddr;
 
 use super::{ContainerManager, NetworkPlugin};
 use crate::printable;
 
-/// The file, with the names of values. A line that begins with names of switches is there if all of them are on.
+/// The template. A line that starts with switch names is included only if all those switches are on.
 const FILE: &str = include_str!("one_machine.yaml");
 
-/// What a cluster on one machine is made of. All roles are on that machine.
+/// The settings of a single-machine cluster. That machine has all roles.
 #[derive(Clone, Debug)]
 pub struct OneMachine {
     /// Name of the cluster and of its host.
@@ -22,14 +22,14 @@ pub struct OneMachine {
     pub monitoring: bool,
     pub logging: bool,
     pub local_storage: bool,
-    /// The machine has control groups of version 1, which kubelets since v1.35 accept only when told so.
+    /// The machine uses cgroup v1, which kubelets since v1.35 accept only if configured to.
     pub cgroup_1: bool,
     /// The machine is a system container, and shares its kernel with others.
     pub container: bool,
 }
 
 impl OneMachine {
-    /// The file, with what its reader may want to change or add. `path` is its name.
+    /// Renders the file, including settings that the user may want to change or add. `path` is its name.
     pub fn text(&self, path: &str) -> String {
         let values = [
             ("path", path.to_owned()),
@@ -53,7 +53,7 @@ impl OneMachine {
     }
 }
 
-/// The line without the switches that it begins with, unless one of them is off.
+/// Strips the leading switches from a line. Returns `None` if one of them is off.
 fn switched<'a>(line: &'a str, switches: &[(&str, bool)]) -> Option<&'a str> {
     match switches.iter().find_map(|(name, on)| Some((line.strip_prefix(name)?, on))) {
         Some((rest, true)) => switched(rest, switches),

@@ -1,20 +1,20 @@
-//! The jump hosts on the way to a host, as OpenSSH writes them. Source of the format: ssh_config(5), `ProxyJump`.
+//! Parses jump hosts in the OpenSSH format: ssh_config(5), `ProxyJump`.
 
 use std::net::IpAddr;
 
-/// More jump hosts than this on one way are a mistake, most often a circle.
+/// Maximum number of jump hosts in a chain. More is a mistake, usually a loop.
 pub const MOST_HOPS: usize = 8;
 
-/// One jump host, as it is written; what is left out comes from elsewhere.
+/// One jump host as written. Omitted parts come from other settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct JumpHost {
     pub user: Option<String>,
-    /// A name, an address without brackets, or what a `Host` line of `~/.ssh/config` calls it.
+    /// A host name, an address without brackets, or a `Host` alias from `~/.ssh/config`.
     pub host: String,
     pub port: Option<u16>,
 }
 
-/// What is wrong with a text that should name jump hosts.
+/// An invalid `ProxyJump` value.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum HopError {
     #[error("a jump host is missing at a comma")]
@@ -29,7 +29,7 @@ pub enum HopError {
     TooMany,
 }
 
-/// The jump hosts in the order in which they are passed; none of them for `none`.
+/// Parses the jump hosts in connection order. `none` gives an empty list.
 pub fn parse(text: &str) -> Result<Vec<JumpHost>, HopError> {
     if is_none(text) {
         return Ok(Vec::new());
@@ -41,7 +41,7 @@ pub fn parse(text: &str) -> Result<Vec<JumpHost>, HopError> {
     }
 }
 
-/// Whether the text is the word that switches jump hosts off.
+/// Whether `text` is the keyword that disables jump hosts.
 fn is_none(text: &str) -> bool {
     text.trim().eq_ignore_ascii_case("none")
 }
@@ -76,7 +76,7 @@ fn hop(text: &str) -> Result<JumpHost, HopError> {
     Ok(JumpHost { user, host: host.to_owned(), port })
 }
 
-/// `host`, `host:port`, `[address]`, `[address]:port`, and an IPv6 address by itself, as it can have no port.
+/// Splits `host`, `host:port`, `[address]`, `[address]:port`, or a bare IPv6 address, which cannot have a port.
 fn host_and_port(text: &str) -> Option<(&str, Option<&str>)> {
     if let Some(rest) = text.strip_prefix('[') {
         let (host, behind) = rest.split_once(']')?;
@@ -98,7 +98,7 @@ fn is_user(text: &str) -> bool {
     !text.is_empty() && !text.starts_with('-') && !text.contains(|char: char| char.is_whitespace() || char.is_control())
 }
 
-/// A name of DNS, an address, or a word by which `~/.ssh/config` calls a host; those are freer than names of DNS.
+/// Whether `text` is a DNS name, an address, or a `~/.ssh/config` alias. Aliases are less strict than DNS names.
 fn is_alias(text: &str) -> bool {
     let fits = |byte: u8| byte.is_ascii_alphanumeric() || b"-._".contains(&byte);
     text.parse::<IpAddr>().is_ok()

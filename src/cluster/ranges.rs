@@ -1,6 +1,6 @@
 //! Host ranges in role groups: `node[1:10]`, `node[01:10]`.
 
-/// Hosts that one range may name.
+/// Maximum number of hosts in a range.
 const LIMIT: u32 = 10_000;
 
 /// A name with brackets that are not a range.
@@ -14,9 +14,9 @@ pub enum RangeError {
     TooLong(String),
 }
 
-/// The names that a name with a range stands for; a name without brackets stands for itself.
+/// Expands a name with a range. A name without brackets expands to itself.
 ///
-/// Where the first number is written with leading zeros, all numbers get its width.
+/// If the first number has leading zeros, all numbers are padded to its width.
 pub fn expand(name: &str) -> Result<Vec<String>, RangeError> {
     if !name.contains(['[', ']']) {
         return Ok(vec![name.to_owned()]);

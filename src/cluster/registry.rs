@@ -79,7 +79,7 @@ impl Default for RegistryPull {
 }
 
 impl Registry {
-    /// Further names of an image, by which files that were written for KubeKey ask for it. `path` is its name without a registry:
+    /// Returns the additional names that files written for KubeKey use for an image. `path` is the image name without a registry:
     /// `library/nginx:1.29`.
     pub fn further_names(&self, path: &str) -> Vec<String> {
         let (namespace, name) = path.rsplit_once('/').unwrap_or(("", path));
@@ -94,7 +94,7 @@ impl Registry {
 }
 
 impl NamespaceRewrite {
-    /// What stands in the place of a namespace: `dest` where one of `src` stood, else before it.
+    /// Rewrites a namespace: `dest` replaces a match from `src`, and is otherwise prepended.
     fn namespace(&self, namespace: &str) -> String {
         match self.policy {
             NamespacePolicy::ChangePrefix => {

@@ -1,4 +1,4 @@
-//! What is demanded of bundles, and of changes.
+//! Requirements for bundles and for changes.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};

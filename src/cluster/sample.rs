@@ -1,4 +1,4 @@
-//! The cluster file that a site starts from.
+//! Generates the sample cluster file that a site starts from.
 
 use serde_json::{Value, json};
 
@@ -18,7 +18,7 @@ fn head() -> String {
 ")
 }
 
-/// An annotated cluster file. Without a version, the one that the bundle holds is installed.
+/// Returns an annotated cluster file. Without a version, the bundle's version is installed.
 pub fn sample(name: &str, version: Option<&str>) -> String {
     let host = |number: usize| {
         json!({
@@ -63,7 +63,7 @@ pub fn sample(name: &str, version: Option<&str>) -> String {
     explained(&head(), &sample)
 }
 
-/// A cluster file with these fields, every other one explained, under this text.
+/// Renders a cluster file with the comment `head`, the fields in `file`, and an explanation of every other field.
 pub fn explained(head: &str, file: &Value) -> String {
     let schema = Value::from(schemars::schema_for!(ClusterFile));
     format!("{head}\n{}", yaml::annotated(&schema, file))

@@ -1,12 +1,12 @@
-//! Values of a chart as pairs, `service.port=80`, which KubeKey's files have (Helm, "The Format and Limitations of --set"). They become a
-//! mapping, as what stands in a command line can be read by everybody on a host.
+//! Parses chart values written as pairs such as `service.port=80`, as in KubeKey files (Helm, "The Format and Limitations of --set"). They
+//! are converted to a mapping, because every user on a host can read a command line.
 
 use serde_json::{Map, Value};
 
-/// The highest place in a list that Helm takes (`pkg/strvals`, `MaxIndex`).
+/// The highest list index that Helm accepts (`pkg/strvals`, `MaxIndex`).
 const HIGHEST: usize = 65_536;
 
-/// Why a pair is not understood.
+/// An invalid pair.
 #[derive(Debug, thiserror::Error, PartialEq, Eq)]
 pub enum PairError {
     #[error("a pair has no =")]
@@ -17,20 +17,20 @@ pub enum PairError {
     Clash { key: String },
 }
 
-/// One step into the values.
+/// One segment of a key path.
 enum ValueStep {
     Key(String),
-    /// A place in a list, from 0.
+    /// A 0-based list index.
     Index(usize),
 }
 
-/// Whether a pair names a place in a list. Then the list of the files is needed, which it changes.
+/// Whether any pair sets a list element. If so, the list from the values files is needed.
 pub fn has_places(pairs: &[String]) -> bool {
     pairs.iter().any(|pair| pair.split('=').next().is_some_and(|key| key.contains('[')))
 }
 
-/// All pairs over each other. `files` is what files of values say: of a list in which a pair sets one place, the others stay, as Helm has
-/// it. Errors name keys alone: values may be secrets.
+/// Merges all pairs. `files` has the merged values files: as in Helm, setting one list element keeps the others. Errors name only keys,
+/// because values may be secrets.
 pub fn mapping(pairs: &[String], files: &Value) -> Result<Value, PairError> {
     let mut all = Value::Object(Map::new());
     for pair in pairs.iter().flat_map(|text| split(text, ',')).filter(|pair| !pair.trim().is_empty()) {
@@ -41,7 +41,7 @@ pub fn mapping(pairs: &[String], files: &Value) -> Result<Value, PairError> {
     Ok(all)
 }
 
-/// `ingress.hosts[0].host` as steps.
+/// Splits a key such as `ingress.hosts[0].host` into steps.
 fn steps(key: &str) -> Result<Vec<ValueStep>, PairError> {
     let unclear = || PairError::Index { key: key.to_owned() };
     let mut steps = Vec::new();
@@ -61,7 +61,7 @@ fn steps(key: &str) -> Result<Vec<ValueStep>, PairError> {
     Ok(steps)
 }
 
-/// Puts a value where the steps lead; `None` where another value stands in the way.
+/// Sets the value at `steps`. Returns `None` if it conflicts with an existing value.
 fn set(at: &mut Value, files: Option<&Value>, steps: &[ValueStep], value: Value) -> Option<()> {
     let Some((step, rest)) = steps.split_first() else {
         *at = value;
@@ -77,7 +77,7 @@ fn set(at: &mut Value, files: Option<&Value>, steps: &[ValueStep], value: Value)
         }
         ValueStep::Index(place) => {
             if at.is_null() {
-                // A list replaces the one of the files as a whole.
+                // This list replaces the whole list from the files, so start from a copy.
                 *at = files.filter(|files| files.is_array()).cloned().unwrap_or_else(|| Value::Array(Vec::new()));
             }
             let list = at.as_array_mut()?;
@@ -89,7 +89,7 @@ fn set(at: &mut Value, files: Option<&Value>, steps: &[ValueStep], value: Value)
     }
 }
 
-/// Parts between separators that no backslash stands before, and that are in no braces. Backslashes stay.
+/// Splits at separators that are neither escaped nor inside braces. Keeps the backslashes.
 fn split(text: &str, separator: char) -> Vec<String> {
     let (mut parts, mut escaped, mut depth) = (vec![String::new()], false, 0u32);
     for letter in text.chars() {
@@ -108,7 +108,7 @@ fn split(text: &str, separator: char) -> Vec<String> {
     parts
 }
 
-/// Without the backslashes that take the meaning of the next letter.
+/// Removes backslash escapes.
 fn plain(text: &str) -> String {
     let mut letters = text.chars();
     let mut plain = String::with_capacity(text.len());
@@ -118,7 +118,7 @@ fn plain(text: &str) -> String {
     plain
 }
 
-/// As Helm reads a value: numbers, true, false and null are what they look like; braces hold a list.
+/// Parses a value as Helm does: numbers, true, false and null are typed, and braces enclose a list.
 fn typed(text: &str) -> Value {
     if let Some(list) = text.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')) {
         let parts = if list.is_empty() { Vec::new() } else { split(list, ',') };
@@ -128,7 +128,7 @@ fn typed(text: &str) -> Value {
         "true" => true.into(),
         "false" => false.into(),
         "null" => Value::Null,
-        // What begins with a zero is a text: a mode, a number of a phone.
+        // A value with a leading zero stays a string, such as a file mode or a phone number.
         _ if text != "0" && text.starts_with('0') => plain(text).into(),
         _ => text.parse::<i64>().map_or_else(|_| plain(text).into(), Value::from),
     }

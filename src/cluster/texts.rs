@@ -1,4 +1,4 @@
-//! Fields that hold one text or several: KubeKey has one text where several make sense.
+//! Fields that take one string or a list. KubeKey allows only one string where several make sense.
 
 use schemars::{Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -17,7 +17,7 @@ pub(super) fn one_or_several<'de, D: Deserializer<'de>>(deserializer: D) -> Resu
     })
 }
 
-/// One text as KubeKey writes it, and nothing as an empty one.
+/// Serializes a single item as a string, as KubeKey does, and an empty list as an empty string.
 pub(super) fn one_as_text<S: Serializer>(texts: &[String], serializer: S) -> Result<S::Ok, S::Error> {
     match texts {
         [] => serializer.serialize_str(""),

@@ -1,11 +1,11 @@
-//! Certificates as text. Windows exports them in DER, the binary form; everything here reads PEM.
+//! Converts certificates to PEM. Windows exports them as binary DER, but `kk` reads only PEM.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
 
-/// The PEM text of a certificate in DER; `None` where the bytes are something else.
+/// Converts a DER certificate to PEM. Returns `None` for any other data.
 pub(super) fn pem(bytes: &[u8]) -> Option<String> {
-    // A long sequence that begins with a long sequence (RFC 5280, section 4.1): keys, PKCS #7 and PKCS #12 begin otherwise.
+    // A certificate is a long SEQUENCE that starts with another (RFC 5280, section 4.1). Keys, PKCS #7 and PKCS #12 start differently.
     let [0x30, 0x82, high, low, rest @ ..] = bytes else { return None };
     let whole = rest.len() == usize::from(u16::from_be_bytes([*high, *low]));
     if !whole || !rest.starts_with(&[0x30, 0x82]) {

@@ -1,4 +1,4 @@
-//! Making files.
+//! Creates files.
 
 use std::fs::{self, File, OpenOptions, Permissions};
 use std::io::{self, Write};
@@ -9,14 +9,14 @@ use rustix::fs::Mode;
 
 use super::leftover::{check_leftover, open_own};
 
-/// Who may read a file or look into a directory that is made. Nobody but its owner may ever write to it.
+/// Who may read a new file or directory. Only the owner may ever write to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FileAccess {
-    /// Its owner alone: secrets, and what tells of a site.
+    /// Only the owner: for secrets and information about a site.
     Private,
-    /// Everybody whom the umask does not shut out.
+    /// Everyone that the umask allows.
     Readable,
-    /// Its owner alone, who may run it.
+    /// Only the owner, who may also execute it.
     Program,
 }
 
@@ -30,29 +30,28 @@ impl FileAccess {
     }
 }
 
-/// Makes the umask one that leaves their files to their owners, and lets nobody else write to them. What is made here has its mode
-/// set all the same; this is for what others make for `kk`: libraries their temporary directories, helm its files.
+/// Adjusts the umask so that owners keep full access and nobody else can write. This module sets modes explicitly; the umask is for files
+/// that libraries and helm create for `kk`.
 ///
-/// To be called before other threads run.
+/// Call this before other threads start.
 pub fn settle_umask() {
     let given = rustix::process::umask(Mode::from_raw_mode(0o022));
     rustix::process::umask(given & Mode::from_raw_mode(0o077) | Mode::from_raw_mode(0o022));
 }
 
-/// Creates a file, open for reading and writing. Where anything has its name already, a link that leads nowhere included, the
-/// error is of the kind `AlreadyExists`.
+/// Creates a file for reading and writing. Fails with `AlreadyExists` if the name exists, even as a dangling symlink.
 pub fn create_new(path: &Path, access: FileAccess) -> io::Result<File> {
-    // `create_new` is O_CREAT with O_EXCL, which follows no link.
+    // `create_new` is O_CREAT with O_EXCL, which does not follow symlinks.
     let file = OpenOptions::new().read(true).write(true).create_new(true).mode(access.mode()).open(path)?;
     keep_for_owner(&file, access)?;
     Ok(file)
 }
 
-/// Creates a file in the place of one that an interrupted run left. It is locked while it is open, so a second run with the same output
-/// fails with the kind `ResourceBusy` instead of replacing it.
+/// Creates a file, replacing the leftover of an interrupted run. The file is locked while it is open, so a second run with the same output
+/// fails with `ResourceBusy` instead of replacing it.
 pub fn create(path: &Path, access: FileAccess) -> io::Result<File> {
     let busy = || io::Error::new(io::ErrorKind::ResourceBusy, "another kk is writing it");
-    // Some file systems have no locks. The name must still be that of the file that was locked.
+    // Some file systems have no locks. The path must still refer to the file that was locked.
     let is_taken = |file: &File| {
         let same = |named: fs::Metadata| file.metadata().is_ok_and(|own| own.ino() == named.ino());
         matches!(file.try_lock(), Err(fs::TryLockError::WouldBlock)) || !path.symlink_metadata().is_ok_and(same)
@@ -71,12 +70,12 @@ pub fn create(path: &Path, access: FileAccess) -> io::Result<File> {
     }
 }
 
-/// Removes what an interrupted run left, if it left anything.
+/// Removes the leftover of an interrupted run, if any.
 pub fn clear(path: &Path) -> io::Result<()> {
     match path.symlink_metadata() {
         Ok(found) => {
             check_leftover(path, &found)?;
-            // Removes a name, and never what a link leads to.
+            // Removes the directory entry, never the target of a symlink.
             fs::remove_file(path)
         }
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
@@ -84,14 +83,14 @@ pub fn clear(path: &Path) -> io::Result<()> {
     }
 }
 
-/// Opens a file that an earlier run left, with its content, or creates it. Open for reading and writing, at its beginning.
+/// Opens the file of an earlier run without truncating it, or creates it. The file is open for reading and writing at offset 0.
 pub fn resume(path: &Path, access: FileAccess) -> io::Result<File> {
     match create_new(path, access) {
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {
             let file = open_own(path)?;
             let mode = file.metadata()?.permissions().mode() & 0o7777;
             if mode & !access.mode() != 0 {
-                // Best effort: it may have been made by an older kk, or be on a file system that keeps no modes.
+                // Best effort: an older kk may have created the file, or the file system may not support modes.
                 let _ = file.set_permissions(Permissions::from_mode(mode & access.mode()));
             }
             Ok(file)
@@ -100,12 +99,12 @@ pub fn resume(path: &Path, access: FileAccess) -> io::Result<File> {
     }
 }
 
-/// Writes a small file whole or not at all, by way of `<path>.new`.
+/// Writes a small file atomically via `<path>.new`.
 pub fn replace(path: &Path, bytes: &[u8], access: FileAccess) -> io::Result<()> {
     write_beside(path, bytes, access, |_| Ok(()))
 }
 
-/// As [`replace`], through to the disk.
+/// Like [`replace`], but also syncs to disk.
 pub fn replace_synced(path: &Path, bytes: &[u8], access: FileAccess) -> io::Result<()> {
     write_beside(path, bytes, access, File::sync_all)
 }
@@ -114,7 +113,7 @@ fn write_beside(path: &Path, bytes: &[u8], access: FileAccess, sync: fn(&File) -
     let mut new = path.as_os_str().to_owned();
     new.push(".new");
     let new = PathBuf::from(new);
-    // Runs that share a cache write the same small files, and must not refuse each other.
+    // No lock here: runs that share a cache write the same small files and must not block each other.
     let mut file = clear(&new).and_then(|()| create_new(&new, access))?;
     let written = file.write_all(bytes).and_then(|()| sync(&file)).and_then(|()| fs::rename(&new, path));
     written.inspect_err(|_| {
@@ -123,19 +122,19 @@ fn write_beside(path: &Path, bytes: &[u8], access: FileAccess, sync: fn(&File) -
     })
 }
 
-/// Waits until a file, or the names in a directory, are on the disk.
+/// Waits until a file, or the entries of a directory, are on disk.
 pub fn sync(path: &Path) -> io::Result<()> {
     File::open(path)?.sync_all()
 }
 
-/// A umask may take a file from others, but not from its owner: a file of mode 000 could not be opened again.
+/// Restores the owner's permissions if the umask removed them: a file of mode 000 could not be opened again.
 fn keep_for_owner(file: &File, access: FileAccess) -> io::Result<()> {
     let (mode, owners) = (file.metadata()?.permissions().mode() & 0o7777, access.mode() & 0o700);
     if mode & owners == owners {
         return Ok(());
     }
     match file.set_permissions(Permissions::from_mode(mode | owners)) {
-        // The file is new and so its owner's: the file system keeps no modes.
+        // We own the new file, so this means that the file system does not support modes.
         Err(error) if error.kind() == io::ErrorKind::PermissionDenied => Ok(()),
         set => set,
     }
@@ -184,7 +183,7 @@ mod tests {
             plant();
             for (number, way) in WAYS.into_iter().enumerate() {
                 let error = way(&trap).unwrap_err();
-                // The last one takes nothing that is there.
+                // The last way rejects any existing file.
                 let told = error.kind() == io::ErrorKind::AlreadyExists || error.to_string().contains(what);
                 assert!(told && error.to_string().contains("out.tar.part") | (number == 3), "{what}: {error}");
                 assert!(trap.symlink_metadata().is_ok());

@@ -1,20 +1,20 @@
-//! How large the files may be that `kk` reads whole: one limit for each kind, all of them here.
+//! Size limits for every kind of file that `kk` reads into memory.
 
-/// A kind of file that is read whole, into memory.
+/// A kind of file that is read entirely into memory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DocumentKind {
     Password,
     Passphrase,
-    /// The secret half of a pair, of any format.
+    /// A private key in any format.
     PrivateKey,
-    /// Public keys, and what is said of them: lists of trusted ones, endorsements.
+    /// Public keys and related files: trust lists and endorsements.
     PublicKeys,
     Receipt,
-    /// Certificates: of a system's file with all of its CAs, too.
+    /// Certificates, including a system CA bundle.
     Certificates,
-    /// A kubeconfig, and the files that one names.
+    /// A kubeconfig and the files that it refers to.
     Kubeconfig,
-    /// The file in which `docker login` keeps accounts.
+    /// The credentials file of `docker login`.
     DockerConfig,
     ClusterFile,
     Manifest,
@@ -23,17 +23,17 @@ pub enum DocumentKind {
     Chart,
     /// Values of a Helm chart.
     Values,
-    /// Objects of Kubernetes, as YAML.
+    /// Kubernetes objects as YAML.
     Objects,
-    /// The same as a program prints them, such as `helm template`.
+    /// Kubernetes objects printed by a command such as `helm template`.
     Rendered,
-    /// A file that a script of the user's needs.
+    /// A file that a user script needs.
     Material,
-    /// Of the site, in the place of a built-in one.
+    /// A site's template that replaces a built-in one.
     Template,
-    /// A small file of `kk`'s own in the directory of a site, or in a cache.
+    /// A small internal file of `kk` in a site directory or a cache.
     Note,
-    /// What was found in a layer of an image.
+    /// The scan result for an image layer.
     Scan,
     SshConfig,
     KnownHosts,
@@ -41,14 +41,14 @@ pub enum DocumentKind {
     SavedPlan,
     Inventory,
     Journal,
-    /// Of materials, in CycloneDX.
+    /// A CycloneDX bill of materials.
     Bill,
     /// An advisory: an OSV or CycloneDX file.
     Advisory,
 }
 
 impl DocumentKind {
-    /// The largest file of this kind, in bytes.
+    /// Returns the maximum file size in bytes.
     pub const fn limit(self) -> u64 {
         const KIB: u64 = 1 << 10;
         const MIB: u64 = 1 << 20;
@@ -77,7 +77,7 @@ impl DocumentKind {
         matches!(self, Self::Password | Self::Passphrase | Self::PrivateKey)
     }
 
-    /// In messages: "a manifest has at most 4 MiB".
+    /// Returns the name for messages, as in "a manifest has at most 4 MiB".
     pub fn name(self) -> &'static str {
         match self {
             Self::Password => "a password",

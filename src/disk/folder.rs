@@ -1,4 +1,4 @@
-//! Making directories.
+//! Creates directories.
 
 use std::fs::{self, DirBuilder, Permissions};
 use std::io;
@@ -17,7 +17,7 @@ fn mode(access: FileAccess) -> u32 {
     }
 }
 
-/// Makes a directory, parents included. What is there stays as it is; it may be a link to a directory.
+/// Creates a directory and its parents. Leaves an existing directory, or a symlink to one, unchanged.
 pub fn make_folders(path: &Path, access: FileAccess) -> io::Result<()> {
     if path.as_os_str().is_empty() || path.is_dir() {
         return Ok(());
@@ -26,11 +26,11 @@ pub fn make_folders(path: &Path, access: FileAccess) -> io::Result<()> {
         make_folders(parent, access)?;
     }
     match DirBuilder::new().mode(mode(access)).create(path) {
-        // Somebody else made it meanwhile.
+        // Another process created it in the meantime.
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists && path.is_dir() => return Ok(()),
         made => made?,
     }
-    // A umask may take it from others, but not from its owner.
+    // The umask may remove permissions from others, but not from the owner.
     let made = path.symlink_metadata()?.mode() & 0o7777;
     match made & 0o700 {
         0o700 => Ok(()),
@@ -38,23 +38,23 @@ pub fn make_folders(path: &Path, access: FileAccess) -> io::Result<()> {
     }
 }
 
-/// Makes a directory in which `kk` alone writes, parents included. One that is there, or the link to it, must belong to who runs `kk`
-/// or owns the directory around it.
+/// Creates a directory that only `kk` writes to, and its parents. An existing directory or symlink must belong to the current user or to
+/// the owner of its parent.
 pub fn own_folder(path: &Path, access: FileAccess) -> io::Result<()> {
     make_folders(path, access)?;
     let found = path.symlink_metadata()?;
     check_folder(path, &found)?;
     let (has, most) = (found.mode() & 0o7777, mode(access));
-    // What a link leads to has the mode that its maker gave it.
+    // Leave the mode of a symlink's target unchanged.
     if found.is_symlink() || has & !most == 0 {
         return Ok(());
     }
     fs::set_permissions(path, Permissions::from_mode(has & most))
 }
 
-/// Whether programs may be run that are in a directory: a mount can forbid it.
+/// Whether binaries in a directory can be executed. A `noexec` mount forbids it.
 pub fn may_run_programs(folder: &Path) -> bool {
-    // Of a directory that cannot be asked for, the reason is told by who uses it.
+    // If `statvfs` fails, the code that uses the directory reports the reason.
     rustix::fs::statvfs(folder).map_or(true, |found| !found.f_flag.contains(StatVfsMountFlags::NOEXEC))
 }
 

@@ -1,4 +1,4 @@
-//! What lies where `kk` is about to write: the file of an interrupted run, or somebody else's trap.
+//! Checks an existing file at a path that `kk` is about to write: it may be left by an interrupted run, or planted by another user.
 
 use std::fs::{File, FileType, Metadata, OpenOptions};
 use std::io;
@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use rustix::fs::OFlags;
 
-/// Why a file that is in the place of one of ours is not written to. Always inside an [`io::Error`].
+/// Why `kk` refuses to write to an existing file. Always wrapped in an [`io::Error`].
 #[derive(Debug, thiserror::Error)]
 #[error("{} {trouble}; kk does not write to it: remove it, or choose another path", path.display())]
 pub struct RefusedLeftover {
@@ -15,7 +15,7 @@ pub struct RefusedLeftover {
     pub trouble: LeftoverTrouble,
 }
 
-/// What is wrong with it.
+/// The reason for the refusal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum LeftoverTrouble {
     #[error("is {0} and not a plain file")]
@@ -30,12 +30,12 @@ pub enum LeftoverTrouble {
     Writable,
 }
 
-/// With the kind that the kernel gives for a file that one may not open.
+/// Uses `PermissionDenied`, as the kernel does for a file that may not be opened.
 fn refused(path: &Path, trouble: LeftoverTrouble) -> io::Error {
     io::Error::new(io::ErrorKind::PermissionDenied, RefusedLeftover { path: path.to_owned(), trouble })
 }
 
-/// What a file is called in messages.
+/// Returns the name of a file type for messages.
 pub(super) fn kind(kind: FileType) -> &'static str {
     match kind {
         kind if kind.is_symlink() => "a symbolic link",
@@ -47,21 +47,20 @@ pub(super) fn kind(kind: FileType) -> &'static str {
     }
 }
 
-/// Opens a file that an earlier run made, for reading and writing.
+/// Opens a file from an earlier run for reading and writing.
 ///
-/// # Errors
-/// `NotFound` where there is none, and [`RefusedLeftover`] where it may be somebody else's.
+/// Fails with `NotFound` if there is none, and with [`RefusedLeftover`] if it may belong to another user.
 pub fn open_own(path: &Path) -> io::Result<File> {
-    // Before it is opened: opening a device may do something by itself.
+    // Check before opening: opening a device can have side effects.
     check_leftover(path, &path.symlink_metadata()?)?;
-    // What came in its place meanwhile: no link is followed, and a FIFO is not waited for.
+    // In case the file was replaced in the meantime, do not follow a symlink or block on a FIFO.
     let flags = OFlags::NOFOLLOW | OFlags::NONBLOCK | OFlags::NOCTTY;
     let file = OpenOptions::new().read(true).write(true).custom_flags(flags.bits().cast_signed()).open(path)?;
     check_leftover(path, &file.metadata()?)?;
     Ok(file)
 }
 
-/// Refuses a file that `kk` would not have left there.
+/// Rejects a file that `kk` cannot have left there.
 pub(super) fn check_leftover(path: &Path, found: &Metadata) -> io::Result<()> {
     if !found.is_file() {
         return Err(refused(path, LeftoverTrouble::Kind(kind(found.file_type()))));
@@ -69,16 +68,16 @@ pub(super) fn check_leftover(path: &Path, found: &Metadata) -> io::Result<()> {
     check_marks(path, FileIdentity { owner: found.uid(), mode: found.mode(), links: found.nlink() })
 }
 
-/// Refuses a directory, or a link to one, that somebody else may have put there.
+/// Rejects a directory, or a symlink to one, that another user may have planted.
 pub(super) fn check_folder(path: &Path, found: &Metadata) -> io::Result<()> {
     if !(found.is_dir() || found.is_symlink() && path.is_dir()) {
         return Err(refused(path, LeftoverTrouble::NoFolder(kind(found.file_type()))));
     }
-    // A directory has a name in each of those within it; its mode is set by who asks.
+    // Check only the owner: each subdirectory adds a hard link, and the caller sets the mode.
     check_marks(path, FileIdentity { owner: found.uid(), mode: 0, links: 1 })
 }
 
-/// Refuses a link that somebody else may have put there.
+/// Rejects a symlink that another user may have planted.
 pub(super) fn check_link(path: &Path, found: &Metadata) -> io::Result<()> {
     check_marks(path, FileIdentity { owner: found.uid(), mode: 0, links: 1 })
 }
@@ -89,18 +88,17 @@ fn check_marks(path: &Path, found: FileIdentity) -> io::Result<()> {
     trouble(&found, &folder, rustix::process::geteuid().as_raw()).map_or(Ok(()), |trouble| Err(refused(path, trouble)))
 }
 
-/// What tells whose a file is.
+/// The metadata that shows who controls a file.
 struct FileIdentity {
     owner: u32,
     mode: u32,
     links: u64,
 }
 
-/// What speaks against a plain file in this directory being one that user `me` left.
+/// Returns why a regular file in this directory may not have been left by user `me`.
 ///
-/// Whoever owns the directory may put any file there at any time, so that a file of theirs is no more of a trap than the directory: so
-/// root works in a user's directory. In a directory where everybody may replace every file (a stick with FAT, a share), the mode of a
-/// file tells nothing.
+/// Files of the directory's owner are accepted, because that user can put any file there at any time. This lets root work in a user's
+/// directory. The file mode is ignored in a directory where anyone can replace any file, such as a FAT drive or a share.
 fn trouble(found: &FileIdentity, folder: &FileIdentity, me: u32) -> Option<LeftoverTrouble> {
     const WRITABLE: u32 = 0o002;
     const STICKY: u32 = 0o1000;
@@ -129,7 +127,7 @@ mod tests {
         // A hard link of root's file in /tmp.
         assert_eq!(trouble(&file(0, 0o644, 2), &tmp, 1000), Some(LeftoverTrouble::Links(2)));
         assert_eq!(trouble(&file(1000, 0o666, 1), &tmp, 1000), Some(LeftoverTrouble::Writable));
-        // With sudo in a user's directory; on a stick, where all files look alike.
+        // sudo in a user's directory, and a USB drive where all files have the same owner and mode.
         assert_eq!(trouble(&file(1000, 0o644, 1), &home, 0), None);
         assert_eq!(trouble(&file(0, 0o777, 1), &stick, 1000), None);
     }

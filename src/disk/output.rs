@@ -1,4 +1,4 @@
-//! The place of a file that the user asks for, with `-o` for instance.
+//! Resolves an output path that the user gives, for example with `-o`.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -7,10 +7,10 @@ use rustix::fs::{Access, access};
 
 use super::leftover::{check_link, kind};
 
-/// Links are followed so many times.
+/// Maximum number of symlinks to follow.
 const MOST_LINKS: usize = 8;
 
-/// Why nothing is written to an output.
+/// Why an output path cannot be written.
 #[derive(Debug, thiserror::Error)]
 pub enum OutputError {
     #[error("{} is a chain of links without a file", .0.display())]
@@ -28,14 +28,14 @@ pub enum OutputError {
 /// Where an output is written.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OutputFile {
-    /// What was named, or where a link leads that was named.
+    /// The given path, or its target if it is a symlink.
     pub path: PathBuf,
-    /// A file is there, which would be replaced.
+    /// A file exists at the path and would be replaced.
     pub is_there: bool,
 }
 
-/// Looks at the place of an output. Outputs are written beside their place and renamed, so a link is followed here: it stays, and
-/// what it leads to is replaced. One that somebody else put there is not followed.
+/// Resolves an output path. Outputs are written to a temporary file and renamed, so symlinks are followed here: the link stays and its
+/// target is replaced. Does not follow a symlink that another user planted.
 pub fn find_output(named: &Path) -> Result<OutputFile, OutputError> {
     let mut path = named.to_owned();
     for _ in 0..MOST_LINKS {
@@ -76,7 +76,7 @@ mod tests {
         let (file, link, loops) = (folder.path().join("file"), folder.path().join("link"), folder.path().join("loop"));
         let found = |path: &Path| find_output(path).unwrap();
         assert_eq!(found(&file), OutputFile { path: file.clone(), is_there: false });
-        // It leads nowhere yet.
+        // A dangling symlink.
         symlink("file", &link).unwrap();
         assert_eq!(found(&link), OutputFile { path: file.clone(), is_there: false });
         crate::disk::create_new(&file, crate::disk::FileAccess::Readable).unwrap();
@@ -92,7 +92,7 @@ mod tests {
         assert_eq!(said(Path::new("/dev/null")), "/dev/null is a device, but kk writes only plain files");
         assert!(said(folder.path()).ends_with("is a directory, but kk writes only plain files"));
         assert!(said(&folder.path().join("none/file")).contains("none/file cannot be written: there is no directory "));
-        // Nobody writes there, root neither.
+        // Not even root can write there.
         assert!(said(Path::new("/proc/self/out.tar")).starts_with("/proc/self/out.tar cannot be written: "));
     }
 }

@@ -1,8 +1,8 @@
-//! Reading files that the user names, and small files of `kk`'s own.
+//! Reads files that the user names, and small internal files of `kk`.
 //!
-//! Only plain files are read; a link to one will do. A FIFO that somebody put there would make `kk` wait for ever, and a device has
-//! no end. An open descriptor is another matter: nobody but the caller can hand one over, so that `/dev/stdin` and what a shell
-//! makes of `<(command)` may be a pipe. It is read for a limited time.
+//! Only regular files, or symlinks to them, are read. A planted FIFO would block `kk` forever, and a device has no end. Open descriptors
+//! are an exception, because only the caller can pass one: `/dev/stdin` and a shell's `<(command)` may be pipes, which are read with a
+//! timeout.
 
 use std::fs::{File, OpenOptions};
 use std::io::{self, Read};
@@ -19,10 +19,10 @@ use super::leftover::kind;
 use super::{DocumentKind, certificate, decode};
 use crate::quantity;
 
-/// How long a command may take whose output is a document.
+/// Timeout for reading a document from a pipe.
 const PATIENCE: Duration = Duration::from_secs(120);
 
-/// Why a file is not read, or not to its end. Always inside an [`io::Error`]; the caller says which file it is.
+/// Why a file cannot be read completely. Always wrapped in an [`io::Error`]; the caller adds the path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FileReadError {
     #[error("it is {0} and not a plain file")]
@@ -46,7 +46,7 @@ impl From<FileReadError> for io::Error {
     }
 }
 
-/// A secret of the user's that others may read. It is used all the same, as scripts write such files with the usual umask.
+/// A secret file that other users can read. It is still used, because scripts write such files with the default umask.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{path} contains {}, but others may read it (mode {mode:04o}): run chmod 600 on it", .what.name())]
 pub struct ExposedSecret {
@@ -57,21 +57,21 @@ pub struct ExposedSecret {
 
 static EXPOSED: Mutex<Vec<ExposedSecret>> = Mutex::new(Vec::new());
 
-/// The secrets that were read so far and that others may read, each once.
+/// Returns the secret files read so far that other users can read, without duplicates.
 pub fn exposed_secrets() -> Vec<ExposedSecret> {
     EXPOSED.lock().unwrap_or_else(PoisonError::into_inner).clone()
 }
 
-/// Opens a plain file for reading, of whatever size.
+/// Opens a regular file of any size for reading.
 pub fn open(path: &Path) -> io::Result<File> {
-    // Before it is opened: opening a device may do something by itself.
+    // Check before opening: opening a device can have side effects.
     refuse_other(path.metadata()?.file_type())?;
     let file = open_at_once(path)?;
     refuse_other(file.metadata()?.file_type())?;
     Ok(file)
 }
 
-/// Reads a document whole. `/dev/null` is an empty one, as scripts name it for "no file".
+/// Reads a whole document. `/dev/null` reads as empty, because scripts use it for "no file".
 pub fn read(path: &Path, what: DocumentKind) -> io::Result<Vec<u8>> {
     if path == Path::new("/dev/null") {
         return Ok(Vec::new());
@@ -89,7 +89,7 @@ pub fn read(path: &Path, what: DocumentKind) -> io::Result<Vec<u8>> {
         }
     };
     let bytes = read_whole(&mut &file, what)?;
-    // Who names the public half of a key is told so by what reads it.
+    // A public key given by mistake is reported by the key parser.
     if what.is_secret() && !(what == DocumentKind::PrivateKey && is_public_key(&bytes)) {
         remember_exposed(path, &file, what)?;
     }
@@ -101,7 +101,7 @@ fn is_public_key(bytes: &[u8]) -> bool {
     bytes.starts_with(b"ssh-") || bytes.starts_with(b"ecdsa-") || bytes.starts_with(b"sk-")
 }
 
-/// Reads a document from a file that is open already, from where it stands.
+/// Reads a document from an open file, starting at its current position.
 pub fn read_whole(file: &mut &File, what: DocumentKind) -> io::Result<Vec<u8>> {
     let size = file.metadata()?.len();
     if size > what.limit() {
@@ -114,7 +114,7 @@ pub fn read_whole(file: &mut &File, what: DocumentKind) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-/// Reads a document of text. A certificate in its binary form is given as PEM.
+/// Reads a text document. Converts a DER certificate to PEM.
 pub fn read_text(path: &Path, what: DocumentKind) -> io::Result<String> {
     let bytes = read(path, what)?;
     if what == DocumentKind::Certificates
@@ -130,7 +130,7 @@ pub fn read_secret(path: &Path, what: DocumentKind) -> io::Result<SecretString> 
     read_text(path, what).map(SecretString::from)
 }
 
-/// Waits for nobody who would have to open the other end of a FIFO.
+/// Opens without blocking on a FIFO that has no writer.
 fn open_at_once(path: &Path) -> io::Result<File> {
     let flags = OFlags::NONBLOCK | OFlags::NOCTTY;
     OpenOptions::new().read(true).custom_flags(flags.bits().cast_signed()).open(path)
@@ -147,8 +147,8 @@ fn is_descriptor(path: &Path) -> bool {
     text == "/dev/stdin" || number.is_some_and(|number| number.parse::<u16>().is_ok())
 }
 
-/// As `ssh` does it, only the modes of the user's own files count: those of others are not the user's to change, and neither are
-/// those on a mount that is read-only, such as the secrets that Kubernetes mounts into a pod.
+/// Records a secret file that others can read. Like `ssh`, checks only the user's own files, because the user cannot change other modes.
+/// Also skips read-only mounts, such as the secrets that Kubernetes mounts into a pod.
 fn remember_exposed(path: &Path, file: &File, what: DocumentKind) -> io::Result<()> {
     let found = file.metadata()?;
     let mode = found.mode() & 0o7777;

@@ -1,7 +1,7 @@
-//! Bytes of a file as text. Windows and older editors save files in other encodings than UTF-8: those that a file names itself are read,
-//! and the others are told by name, as their letters would be guessed.
+//! Decodes files as text. Windows and older editors save files in encodings other than UTF-8. An encoding that the file declares is
+//! decoded; any other is reported by name instead of being guessed.
 
-/// Why bytes are not read as text.
+/// Why bytes cannot be decoded as text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TextError {
     #[error("it is saved as {charset}, not as UTF-8: save it as UTF-8, or convert it with iconv -f {charset} -t UTF-8")]
@@ -10,10 +10,7 @@ pub enum TextError {
     Other,
 }
 
-/// Reads UTF-8, and UTF-16 with its mark. The mark itself is no part of the text.
-///
-/// # Errors
-/// It is neither.
+/// Decodes UTF-8, or UTF-16 with a byte order mark, and strips the mark. Fails for any other encoding.
 pub fn decode(bytes: Vec<u8>) -> Result<String, TextError> {
     let wide = |read: fn([u8; 2]) -> u16| {
         let units = bytes.get(2..).unwrap_or_default().chunks(2).map(|pair| <[u8; 2]>::try_from(pair).map(read));
@@ -31,7 +28,7 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, TextError> {
     }
 }
 
-/// The name of a Chinese encoding that these bytes can be in (GB 18030-2022: two bytes, or four of which the second is a digit).
+/// Returns the name of a Chinese encoding that these bytes may be in (GB 18030-2022: two bytes, or four of which the second is a digit).
 fn chinese(bytes: &[u8]) -> Option<&'static str> {
     let (mut rest, mut common, mut rare, mut long) = (bytes, 0usize, 0usize, false);
     while let [first, after @ ..] = rest {
@@ -42,7 +39,7 @@ fn chinese(bytes: &[u8]) -> Option<&'static str> {
                 after
             }
             (0x81..=0xfe, [second @ (0x40..=0x7e | 0x80..=0xfe), after @ ..]) => {
-                // Letters with accents of Western encodings look like rare characters.
+                // Accented letters in Western encodings look like rare Chinese characters.
                 if *first >= 0xa1 && *second >= 0xa1 {
                     common += 1
                 } else {
@@ -80,7 +77,7 @@ mod tests {
     #[test]
     fn other_encodings_are_named_where_they_can_be_known() {
         let named = |charset| Err(TextError::Charset { charset });
-        // 商城 is its text.
+        // The bytes encode 商城.
         assert_eq!(decode(b"title: \xc9\xcc\xb3\xc7\n".to_vec()), named("GBK"));
         assert_eq!(decode(b"title: \xc9\xcc\xb3\xc7 \x82\x35\x87\x36\n".to_vec()), named("GB18030"));
         for other in [&b"caf\xe9 au lait"[..], b"\xe9tat g\xe9n\xe9ral", b"\xff\xfea", b"\x1f\x8b\x08\x00", b"\x80"] {

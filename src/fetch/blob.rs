@@ -1,4 +1,4 @@
-//! Blobs of images, from a registry into the cache.
+//! Downloads image blobs from a registry into the cache.
 
 use std::io::Read;
 use std::path::Path;
@@ -12,7 +12,7 @@ use crate::event::{Event, Events};
 use crate::image::pull::{fetch_blob, fetch_manifest};
 use crate::image::{RegistryClient, RegistryError};
 
-/// How often a blob is begun at all: what is left of an earlier download may be damaged.
+/// Maximum number of download starts per blob: the leftover of an earlier download may be damaged.
 const BEGINNINGS: u32 = 2;
 
 /// Why a blob could not be fetched.
@@ -27,7 +27,7 @@ pub enum BlobError {
 }
 
 impl Cache {
-    /// Fetches an index or a manifest, unless it is here.
+    /// Fetches an index or manifest, unless it is cached.
     pub async fn document(
         &self,
         client: &RegistryClient,
@@ -41,7 +41,7 @@ impl Cache {
         Ok(self.insert(&document.bytes)?)
     }
 
-    /// Fetches a config or a layer, unless it is here, and continues where an earlier download was interrupted.
+    /// Fetches a config or layer, unless it is cached. Resumes an interrupted download.
     pub async fn blob_from(
         self: &Arc<Self>,
         client: &RegistryClient,
@@ -92,7 +92,7 @@ impl Cache {
         }
     }
 
-    /// Takes in a file of this machine.
+    /// Copies a local file into the cache.
     pub async fn copy_in(self: &Arc<Self>, path: &Path) -> Result<Cached, FetchError> {
         let key = Digest::of(path.as_os_str().as_encoded_bytes()).hex();
         let _flight = self.flight(&key).await;

@@ -1,4 +1,4 @@
-//! The body of an answer as it arrives, given up when hardly anything does.
+//! Streams a response body, and aborts if the transfer stalls.
 
 use std::time::Instant;
 
@@ -12,14 +12,14 @@ use crate::image::error::is_no_http;
 use crate::pace::{LeastRate, Pace, TooSlow};
 use crate::printable;
 
-/// Why a body ended before its end.
+/// Why a body ended early.
 pub(super) enum BodyError {
     Network(reqwest::Error),
     Slow(TooSlow),
 }
 
 impl BodyError {
-    /// As the failure of a whole try.
+    /// Converts this to the failure of the whole attempt.
     pub fn miss(self, url: &str) -> FailedTry {
         match self {
             Self::Network(error) => unreachable(url, error),
@@ -37,7 +37,7 @@ pub(super) fn paced(answer: Response, rate: LeastRate) -> BoxStream<'static, Res
     .boxed()
 }
 
-/// Sends a request. `url` is its address as messages have it.
+/// Sends a request. `url` is the form to show in messages.
 pub(super) async fn ask(request: RequestBuilder, url: &str) -> Result<Response, FailedTry> {
     let begun = Instant::now();
     let answer = request.send().await.map_err(|error| unreachable(url, error));
@@ -49,7 +49,7 @@ pub(super) async fn ask(request: RequestBuilder, url: &str) -> Result<Response, 
     answer
 }
 
-/// A failure of the connection. The library's own text repeats the address, redirects with their tokens included.
+/// Wraps a connection error. The library's own message repeats the URL, including redirect URLs with tokens.
 fn unreachable(url: &str, error: reqwest::Error) -> FailedTry {
     let again = !is_no_http(&error);
     let error = FetchError::Unreachable { url: url.to_owned(), source: error.without_url().into() };

@@ -24,38 +24,38 @@ use super::{Cache, FetchError};
 use crate::digest::Digest;
 use crate::disk::{self, DocumentKind, FileAccess};
 
-/// The directory of the cache in which they are.
+/// The cache subdirectory for bundles.
 const FOLDER: &str = "bundles";
 
-/// The note that names the one which is not whole yet.
+/// The note file that names the unfinished bundle.
 const UNFINISHED: &str = "unfinished";
 
-/// Room is given back in pieces of this size.
+/// Disk space is freed in holes of this size.
 const HOLE: u64 = 1 << 20;
 
-/// Where a content is in a bundle of the cache.
+/// The location of content inside a bundle in the cache.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BundlePlace {
     /// The name of the bundle's file.
     pub bundle: String,
-    /// Of the content's first byte.
+    /// Offset of the first content byte.
     pub offset: u64,
 }
 
 impl BundlePlace {
-    /// From the words of a note. A name is hex digits, and so no path that leads elsewhere.
+    /// Parses the fields of a note. A name must be hex digits, which prevents path traversal.
     pub(super) fn read(bundle: &str, offset: &str) -> Option<Self> {
         let is_name = !bundle.is_empty() && bundle.bytes().all(|byte| byte.is_ascii_hexdigit());
         is_name.then(|| Some(Self { bundle: bundle.to_owned(), offset: offset.parse().ok()? })).flatten()
     }
 
-    /// Whether the bundle in the cache at `root` has another name, so that its room is not the cache's alone.
+    /// Whether the bundle in the cache at `root` has another hard link, so that the cache shares its disk space.
     pub(super) fn is_in_output(&self, root: &Path) -> bool {
         root.join(FOLDER).join(&self.bundle).metadata().is_ok_and(|found| found.nlink() > 1)
     }
 }
 
-/// A bundle that is written in the cache.
+/// A bundle that is being written in the cache.
 #[derive(Clone, Debug)]
 pub struct UnfinishedBundle {
     name: String,
@@ -63,7 +63,7 @@ pub struct UnfinishedBundle {
 }
 
 impl UnfinishedBundle {
-    /// The place of a content in it.
+    /// Returns the location at this offset in the bundle.
     pub fn at(&self, offset: u64) -> BundlePlace {
         BundlePlace { bundle: self.name.clone(), offset }
     }
@@ -74,15 +74,15 @@ impl UnfinishedBundle {
 }
 
 impl Cache {
-    /// Whether a file of the cache can get this name too: both are on one file system, which has hard links. What an interrupted
-    /// run left in the output's place is removed.
+    /// Whether a cache file can be hard-linked to `output`: both must be on one file system that supports hard links. Removes the leftover
+    /// of an interrupted run at the output.
     pub fn can_share_with(&self, output: &Path) -> bool {
         let folder = self.root().join(FOLDER);
         let (one, other) = (folder.join("try"), folder.join("try.link"));
         let mut part = output.as_os_str().to_owned();
         part.push(".part");
         let part = PathBuf::from(part);
-        // A bind mount of the same file system refuses it as well, so nothing but trying tells.
+        // Linking also fails across bind mounts of one file system, so the only reliable test is to try.
         let tried = disk::own_folder(&folder, FileAccess::Readable)
             .and_then(|()| remove(&one).and_then(|()| remove(&other)))
             .and_then(|()| disk::clear(&part))
@@ -97,12 +97,12 @@ impl Cache {
         tried.is_ok()
     }
 
-    /// Whether an interrupted export left a bundle, of whatever layout.
+    /// Whether an interrupted export left a bundle of any layout.
     pub fn has_unfinished(&self) -> bool {
         self.unfinished_path().exists()
     }
 
-    /// What an interrupted export left of a bundle of this layout.
+    /// Returns the bundle of this layout that an interrupted export left, if any.
     pub fn unfinished(&self, layout: &Digest) -> Option<UnfinishedBundle> {
         let noted = disk::read_text(&self.unfinished_path(), DocumentKind::Note).ok()?;
         let (name, of) = noted.trim_end().split_once(' ')?;
@@ -112,7 +112,7 @@ impl Cache {
         is_ours.then_some(UnfinishedBundle { name: place.bundle, path })
     }
 
-    /// Begins a bundle of this layout and size, or goes on with it.
+    /// Starts or resumes a bundle of this layout and size.
     pub fn begin_bundle(&self, layout: &Digest, size: u64) -> Result<UnfinishedBundle, FetchError> {
         if let Some(bundle) = self.unfinished(layout) {
             return Ok(bundle);
@@ -129,13 +129,13 @@ impl Cache {
         Ok(UnfinishedBundle { name, path })
     }
 
-    /// Gives a bundle that is whole the name of the output too. Nothing writes to it any more.
+    /// Hard-links a finished bundle to `output`. The bundle is never written again.
     pub fn share(&self, bundle: &UnfinishedBundle, output: &Path) -> io::Result<()> {
         remove(&self.unfinished_path())?;
         let link = bundle.path.with_extension("link");
         remove(&link)?;
         fs::hard_link(&bundle.path, &link)?;
-        // Renamed, so that an output which is there is replaced at once.
+        // The rename replaces an existing output atomically.
         fs::rename(&link, output)
     }
 
@@ -147,8 +147,8 @@ impl Cache {
         self.root().join(FOLDER).join(UNFINISHED)
     }
 
-    /// Gives back the room of what no note of the cache names any more. A bundle that has another name is a file of the user's:
-    /// the cache forgets it, and no byte of it changes.
+    /// Frees the disk space of content that no cache note refers to. A bundle with another hard link is the user's file: the cache forgets
+    /// it without modifying it.
     pub(super) fn free_bundles(&self) -> Result<(), FetchError> {
         let folder = self.root().join(FOLDER);
         let mut used: BTreeMap<String, Vec<(u64, u64)>> = BTreeMap::new();
@@ -175,9 +175,9 @@ impl Cache {
     }
 }
 
-/// Frees the room between these ranges of a file that nobody else has.
+/// Frees the disk space outside these ranges, in a file that has no other hard link.
 fn keep_only(path: &Path, ranges: &mut [(u64, u64)]) {
-    // Where it cannot be done, the room is free when the last of them goes.
+    // If this fails, the space is freed when the last range is removed.
     let Ok(file) = disk::open_own(path) else { return };
     let Ok(length) = file.metadata().map(|found| found.len()) else { return };
     ranges.sort_unstable();
@@ -188,7 +188,7 @@ fn keep_only(path: &Path, ranges: &mut [(u64, u64)]) {
     }
 }
 
-/// Frees the whole pieces between two places.
+/// Punches out the whole [`HOLE`]-sized blocks between two offsets.
 fn punch(file: &File, from: u64, to: u64) {
     let (from, to) = (from.div_ceil(HOLE) * HOLE, to / HOLE * HOLE);
     if from < to {
@@ -217,13 +217,13 @@ mod tests {
         Cache::open(folder.join("cache"), &silent()).await.unwrap()
     }
 
-    /// Brings bytes into a bundle, in two pieces with a killed run between them.
+    /// Writes bytes into a bundle in two pieces, with a killed run between them.
     fn bring(cache: &Cache, place: BundlePlace, bytes: &[u8]) {
         let view = cache.at(place);
         let key = Digest::of(bytes).hex();
         let (one, other) = bytes.split_at(bytes.len() / 2);
         view.part(&key, true).unwrap().append(one).unwrap();
-        // What goes on with it need not know the place.
+        // The run that resumes does not need to know the location.
         let mut part = cache.part(&key, true).unwrap();
         assert_eq!(part.len(), one.len() as u64);
         part.append(other).unwrap();
@@ -241,7 +241,7 @@ mod tests {
         let (one, other) = (vec![1; SIZE], vec![2; SIZE]);
         bring(&cache, bundle.at(10 + SIZE as u64), &other);
         bring(&cache, bundle.at(10), &one);
-        // Another process goes on with the same file, and with no other one.
+        // Another process resumes the same file, and only for the same layout.
         assert_eq!(cache.unfinished(&layout).unwrap().path(), bundle.path());
         assert!(cache.unfinished(&Digest::of(b"other")).is_none());
 
@@ -253,7 +253,7 @@ mod tests {
         cache.share(&bundle, &output).unwrap();
         let written = fs::read(&output).unwrap();
         assert!(written[10..10 + SIZE] == one && written[10 + SIZE..] == other);
-        // Nobody writes to it now, whatever its layout.
+        // The finished bundle is never written again, even for the same layout.
         assert!(cache.unfinished(&layout).is_none());
         assert_ne!(cache.begin_bundle(&layout, 1).unwrap().path(), bundle.path());
     }
@@ -275,7 +275,7 @@ mod tests {
         cache.evict(&Digest::of(&one)).unwrap();
         cache.free_bundles().unwrap();
         assert!(fs::read(&output).unwrap() == whole);
-        // The user removes it: the room of what was forgotten is free, and the rest is there.
+        // After the user removes the output, forgotten content is freed and the rest remains.
         fs::remove_file(&output).unwrap();
         assert_eq!(in_outputs(), 0);
         cache.free_bundles().unwrap();

@@ -1,4 +1,4 @@
-//! Charts and manifests of the user's.
+//! Validates the user's charts and manifests.
 
 use serde_json::Value;
 
@@ -10,7 +10,7 @@ use crate::yaml::{Problem, YamlPath};
 /// The longest name of a release (Helm, `validate_name.go`, `maxReleaseNameLen`).
 const LONGEST_NAME: usize = 53;
 
-/// Behind the name of an addon with a chart, this names the release of its manifests.
+/// The suffix for the release with an addon's manifests, if the addon also has a chart.
 const MANIFESTS: &str = "-manifests";
 
 pub fn check(spec: &ClusterSpec, problems: &mut Problems) {
@@ -32,12 +32,12 @@ pub fn check(spec: &ClusterSpec, problems: &mut Problems) {
     }
 }
 
-/// Helm tells releases apart by both.
+/// Returns the name and namespace, which together identify a Helm release.
 fn place(addon: &Addon) -> (&str, &str) {
     (&addon.name, if addon.namespace.is_empty() { "default" } else { &addon.namespace })
 }
 
-/// Checks what Helm and Kubernetes would refuse once the cluster is there.
+/// Checks early what Helm and Kubernetes would reject once the cluster is up.
 fn release(addon: &Addon, path: &YamlPath, problems: &mut Problems) {
     let with_manifests = addon.sources.chart.is_some() && addon.sources.yaml.is_some();
     let longest = LONGEST_NAME - if with_manifests { MANIFESTS.len() } else { 0 };
@@ -55,7 +55,7 @@ fn release(addon: &Addon, path: &YamlPath, problems: &mut Problems) {
     }
 }
 
-/// Checks values that are pairs. Their order does not matter here, and neither do lists in files.
+/// Checks values given as pairs. Their order and the lists in values files do not matter here.
 fn pairs(addon: &Addon, path: &YamlPath, problems: &mut Problems) {
     let Some(Value::Array(pairs)) = addon.sources.chart.as_ref().map(|chart| &chart.values) else { return };
     let path = path.key("sources").key("chart").key("values");

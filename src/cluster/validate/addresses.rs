@@ -1,8 +1,8 @@
-//! Ranges of addresses: their spelling, and whether two overlap.
+//! Parses CIDR ranges and checks them for overlap.
 
 use ipnet::{IpNet, Ipv4Net};
 
-/// The ranges of a field: one, or one of each family with a comma between.
+/// Parses one range, or one per address family separated by a comma.
 pub fn parse(text: &str) -> Result<Vec<IpNet>, String> {
     let mut ranges: Vec<IpNet> = Vec::new();
     for part in text.split(',').map(str::trim) {
@@ -30,7 +30,7 @@ pub fn ipv4(text: &str) -> Option<Ipv4Net> {
     })
 }
 
-/// Whether an address is in both.
+/// Whether two ranges share an address.
 pub fn overlap(left: &IpNet, right: &IpNet) -> bool {
     left.contains(&right.network()) || right.contains(&left.network())
 }

@@ -1,4 +1,4 @@
-//! What is demanded of bundles, and of changes.
+//! Validates the requirements for bundles and for changes.
 
 use super::Problems;
 use crate::cluster::ClusterSpec;
@@ -29,7 +29,7 @@ fn key(path: YamlPath, line: &str, problems: &mut Problems) -> Option<PublicKey>
     match PublicKey::parse(line) {
         Ok(key) => Some(key),
         Err(error) => {
-            // A private key that was put here by mistake is not shown.
+            // Do not print the value: it may be a private key pasted by mistake.
             let problem = problems.add(path.clone(), format!("{path} cannot be a key to trust: {error}"));
             problem.hint = Some("paste the line of the file that ends with .pub, in quotes".into());
             None

@@ -1,4 +1,4 @@
-//! How the API server is reached.
+//! Validates the control plane endpoint.
 
 use std::net::IpAddr;
 
@@ -46,7 +46,7 @@ pub fn check(spec: &ClusterSpec, problems: &mut Problems) {
     }
 }
 
-/// An address in place of the endpoint's name.
+/// Rejects an IP address as the endpoint's name.
 pub fn guard(spec: &ClusterSpec, problems: &mut Problems) {
     let endpoint = &spec.control_plane_endpoint;
     if endpoint.domain.parse::<IpAddr>().is_ok() && !endpoint.external_dns && !names::is_loopback(&endpoint.domain) {
@@ -57,13 +57,13 @@ pub fn guard(spec: &ClusterSpec, problems: &mut Problems) {
     }
 }
 
-/// Whether an address is no machine's, or each machine's own. KubeKey takes 127.0.0.1 for none, and so does kk.
+/// Whether an address is loopback, unspecified or multicast. Like KubeKey, kk treats 127.0.0.1 as unset.
 fn leads_nowhere(address: &str) -> bool {
     let own = |ip: IpAddr| (ip.is_loopback() && address != "127.0.0.1") || ip.is_unspecified() || ip.is_multicast();
     address.parse().map_or_else(|_| names::is_loopback(address), own)
 }
 
-/// The address must be free for the balancer, which gives it to one control plane after the other.
+/// The virtual IP must be unused, because the load balancer moves it between control planes.
 fn virtual_address(spec: &ClusterSpec, all: &YamlPath, problems: &mut Problems) {
     let endpoint = &spec.control_plane_endpoint;
     let (balancer, address) = (endpoint.internal_loadbalancer, all.key("address"));

@@ -1,4 +1,4 @@
-//! Names in the hosts' `/etc/hosts`: each leads to one address.
+//! Checks that each name in the hosts' `/etc/hosts` maps to one address.
 
 use std::net::IpAddr;
 
@@ -6,17 +6,17 @@ use super::Problems;
 use crate::cluster::{ClusterFile, ClusterSpec, LoadBalancer, Role, filled};
 use crate::yaml::{Problem, YamlPath};
 
-/// A name, and where it leads.
+/// A name and its address.
 struct HostsFileEntry {
     name: String,
-    /// `None` where it is not one address: it differs by host, or the site's DNS knows it.
+    /// `None` if there is no single address: it differs by host, or the site's DNS resolves it.
     address: Option<String>,
-    /// Whose name it is, for messages.
+    /// The owner of the name, for messages.
     of: String,
     path: YamlPath,
 }
 
-/// Finds names that are to lead to two addresses. The first of them would win, and the other would not be reached.
+/// Finds names that would map to two addresses. The first would win, and the other would be unreachable.
 pub fn guard(file: &ClusterFile, problems: &mut Problems) {
     let spec = filled(file.clone()).spec;
     let mut known: Vec<HostsFileEntry> = Vec::new();
@@ -36,7 +36,7 @@ pub fn guard(file: &ClusterFile, problems: &mut Problems) {
 fn entries(spec: &ClusterSpec) -> Vec<HostsFileEntry> {
     let mut entries = Vec::new();
     for (index, host) in spec.hosts.iter().enumerate() {
-        // Two hosts of one name are told as such.
+        // Duplicate host names have their own error.
         if host.internal_address.is_empty() || spec.hosts[..index].iter().any(|other| other.name == host.name) {
             continue;
         }
@@ -54,7 +54,7 @@ fn entries(spec: &ClusterSpec) -> Vec<HostsFileEntry> {
     let registry = spec.registry.private_registry.split('/').next().unwrap_or_default();
     let registry = registry.rsplit_once(':').map_or(registry, |(name, _)| name);
     let address = first(Role::Registry);
-    // A registry of the site's may well run on a host of the cluster.
+    // The site's own registry may run on a cluster host.
     if address.is_some() || registry == endpoint.domain {
         let path = YamlPath::of("spec.registry.privateRegistry");
         entries.push(HostsFileEntry { name: registry.to_owned(), address, of: "the registry".into(), path });
@@ -63,7 +63,7 @@ fn entries(spec: &ClusterSpec) -> Vec<HostsFileEntry> {
         let address = match endpoint.internal_loadbalancer {
             LoadBalancer::None if endpoint.address.is_empty() => first(Role::ControlPlane),
             LoadBalancer::None => Some(endpoint.address.clone()),
-            // Each host has another one.
+            // The address differs by host.
             LoadBalancer::Haproxy | LoadBalancer::Keepalived | LoadBalancer::KubeVip => None,
         };
         let path = YamlPath::of("spec.controlPlaneEndpoint.domain");
@@ -73,14 +73,14 @@ fn entries(spec: &ClusterSpec) -> Vec<HostsFileEntry> {
     entries
 }
 
-/// The user's own lines. IPv6 addresses stand beside those of IPv4.
+/// Parses the user's own lines. An IPv6 address does not conflict with an IPv4 one.
 fn own_lines(text: &str) -> Vec<HostsFileEntry> {
     let mut entries: Vec<HostsFileEntry> = Vec::new();
     for line in text.lines() {
         let mut words = line.split('#').next().unwrap_or_default().split_whitespace();
         let Some(Ok(IpAddr::V4(address))) = words.next().map(str::parse) else { continue };
         for name in words.map(str::to_lowercase) {
-            // Several addresses of one name are the user's own affair.
+            // Users may deliberately give one name several addresses.
             if !entries.iter().any(|entry| entry.name == name) {
                 let of = format!("{address} in dns.nodeEtcHosts");
                 let path = YamlPath::of("spec.dns.nodeEtcHosts");
@@ -98,7 +98,7 @@ mod tests {
     use crate::cluster::read_new as read;
     use crate::yaml;
 
-    /// What is said about a file with two hosts and these further fields of `spec`.
+    /// Returns the problems of a file with two hosts and these additional `spec` fields.
     fn said(fields: Value) -> String {
         let mut spec = json!({
             "hosts": [{ "name": "node1", "address": "192.0.2.11" }, { "name": "node2", "address": "192.0.2.12" }],

@@ -42,7 +42,7 @@ pub fn check(spec: &ClusterSpec, problems: &mut Problems) {
     problems.flags(&all.key("extraArgs"), &etcd.extra_args);
 }
 
-/// Members with TLS want a certificate, and others take none.
+/// Members with TLS need a certificate; members without TLS must not have one.
 fn external(spec: &ClusterSpec, all: &YamlPath, problems: &mut Problems) {
     let external = &spec.etcd.external;
     for (index, endpoint) in external.endpoints.iter().enumerate() {

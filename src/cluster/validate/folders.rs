@@ -1,4 +1,4 @@
-//! Directories of hosts that `kk` fills and empties: none may belong to other software, or be inside another one.
+//! Validates the host directories that `kk` writes to and empties. They must not belong to other software or be nested in each other.
 
 use super::Problems;
 use crate::cluster::ClusterSpec;
@@ -8,11 +8,11 @@ use crate::yaml::{Problem, YamlPath};
 /// What `kk` does with a directory.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Use {
-    /// A program's data: it goes with the program.
+    /// The data of a component, deleted together with it.
     Data,
-    /// Directory of snapshots: made private to root; snapshots go, other files stay.
+    /// Snapshots. The directory is made private to root. Snapshots are deleted, and other files are kept.
     Snapshots,
-    /// One script is there; the directory may be anybody's.
+    /// Contains one script. The directory may belong to anyone.
     Script,
 }
 
@@ -20,11 +20,11 @@ struct GivenFolder<'a> {
     path: YamlPath,
     given: &'a str,
     used: Use,
-    /// A good value.
+    /// An example of a valid value.
     usual: &'static str,
 }
 
-/// Whether they are paths at all.
+/// Checks that the values are valid paths.
 pub fn check(spec: &ClusterSpec, problems: &mut Problems) {
     let registry = &spec.registry;
     for folder in folders(spec) {
@@ -38,8 +38,8 @@ pub fn check(spec: &ClusterSpec, problems: &mut Problems) {
     }
 }
 
-/// Whether they are for nothing else. Hosts are asked the same before an installation, where links lead on; there a directory that a
-/// cluster has its data in already is let pass.
+/// Checks that the directories have no other use. Before an installation, hosts repeat this check with symlinks resolved, and accept a
+/// directory that already has the cluster's data.
 pub fn guard(spec: &ClusterSpec, problems: &mut Problems) {
     let folders = folders(spec);
     let mut well_spelled: Vec<(&GivenFolder, String)> = Vec::new();
@@ -77,7 +77,7 @@ fn folders(spec: &ClusterSpec) -> [GivenFolder<'_>; 5] {
     ]
 }
 
-/// The path in its plain spelling, if it has one.
+/// Returns the normalized path, if it is valid.
 fn spelling(path: &YamlPath, given: &str, problems: &mut Problems) -> Option<String> {
     if given.chars().any(char::is_control) {
         problems.add(path.clone(), format!("{path} has a control character in it, such as a line break"));
@@ -94,7 +94,7 @@ fn spelling(path: &YamlPath, given: &str, problems: &mut Problems) -> Option<Str
     Some(plain)
 }
 
-/// A directory that is somebody else's, or has something of somebody else in it.
+/// Reports a directory that belongs to other software or contains its files.
 fn foreign(folder: &GivenFolder, plain: &str, problems: &mut Problems) {
     let Some(owner) = owner(plain) else { return };
     let harmless = match folder.used {
@@ -111,7 +111,7 @@ fn foreign(folder: &GivenFolder, plain: &str, problems: &mut Problems) {
     problems.push(Problem::new(path.clone(), format!("{path} cannot be {plain}: {owner}")).hint(hint));
 }
 
-/// Whoever removes one of two directories must not meet the other.
+/// Checks that directories do not overlap, so that removing one does not affect another.
 fn apart(folders: &[(&GivenFolder, String)], problems: &mut Problems) {
     for (index, (later, later_plain)) in folders.iter().enumerate() {
         for (earlier, earlier_plain) in &folders[..index] {

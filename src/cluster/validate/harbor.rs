@@ -1,4 +1,4 @@
-//! Harbor's own settings.
+//! Validates the Harbor settings.
 
 use secrecy::{ExposeSecret, SecretString};
 
@@ -69,7 +69,7 @@ fn is_project(name: &str) -> bool {
     name.len() <= 255 && name.split(['.', '_', '-']).all(is_word)
 }
 
-/// Harbor writes these values without quotes into files that Compose reads, where `$` begins a variable and `#` a comment.
+/// Harbor writes these values unquoted into files for Compose, where `$` starts a variable and `#` a comment.
 const UNFIT: [char; 6] = ['$', '#', '\'', '"', '\\', '`'];
 
 fn fits(text: &str) -> bool {

@@ -1,4 +1,4 @@
-//! The machines: names, addresses, ports, labels.
+//! Validates the hosts: names, addresses, ports, labels.
 
 use std::collections::HashMap;
 use std::net::IpAddr;
@@ -58,7 +58,7 @@ pub fn architecture(path: YamlPath, arch: &str, problems: &mut Problems) {
     });
 }
 
-/// Checks the spelling of jump hosts, and that a host is not its own.
+/// Checks the syntax of jump hosts, and that a host is not its own jump host.
 fn jump(host: &Host, path: YamlPath, problems: &mut Problems) {
     let Some(text) = host.proxy_jump.as_deref().filter(|text| !text.is_empty()) else { return };
     match proxy_jump::parse(text) {
@@ -77,7 +77,7 @@ fn jump(host: &Host, path: YamlPath, problems: &mut Problems) {
     }
 }
 
-/// kk runs on one machine, and over SSH a machine is known by its key.
+/// Only one host can be local. Over SSH, a machine is identified by its host key.
 fn connector(host: &Host, path: YamlPath, seen: &mut TakenNames, problems: &mut Problems) {
     if !host.is_local() {
         if !host.connector.machine_id.is_empty() {
@@ -95,7 +95,7 @@ fn connector(host: &Host, path: YamlPath, seen: &mut TakenNames, problems: &mut 
     }
 }
 
-/// What earlier hosts have taken.
+/// The names and addresses that earlier hosts use.
 #[derive(Default)]
 struct TakenNames {
     names: HashMap<String, usize>,
@@ -185,11 +185,11 @@ fn addresses(host: &Host, path: &YamlPath, seen: &mut TakenNames, problems: &mut
     }
 }
 
-/// The addresses inside the cluster: one, or one of each family with a comma between.
+/// Parses the internal addresses: one, or one per address family separated by a comma.
 pub fn parse_internal(text: &str) -> Result<Vec<IpAddr>, String> {
     let parsed: Result<Vec<IpAddr>, _> = text.split(',').map(|part| part.trim().parse()).collect();
     match parsed.as_deref() {
-        // Kubelets refuse these as their own address.
+        // The kubelet rejects these as its node address.
         Ok([ip]) if ip.is_loopback() => Err("must be an address by which other hosts reach this one".into()),
         Ok([ip]) if ip.is_unspecified() || ip.is_multicast() || is_link_local(ip) => {
             Err("cannot be that of a host".into())
@@ -201,7 +201,7 @@ pub fn parse_internal(text: &str) -> Result<Vec<IpAddr>, String> {
     }
 }
 
-/// Whether an address is one that a machine gives itself, for one network alone.
+/// Whether an address is link-local: self-assigned and valid on one network only.
 fn is_link_local(ip: &IpAddr) -> bool {
     match ip {
         IpAddr::V4(ip) => ip.is_link_local(),
@@ -209,7 +209,7 @@ fn is_link_local(ip: &IpAddr) -> bool {
     }
 }
 
-/// The number of the host whose address this is, or leads through.
+/// Returns the index of the host that a YAML path points to or into.
 fn path_index(path: &YamlPath) -> usize {
     let index = path.0.iter().find_map(|segment| match segment {
         crate::yaml::Segment::Index(index) => Some(*index),

@@ -41,7 +41,7 @@ pub fn check(spec: &ClusterSpec, problems: &mut Problems) {
     node_ranges(spec, problems);
 }
 
-/// Every node gets a part of the range for pods: there must be enough parts, and each must be large enough.
+/// Checks that the pod CIDR splits into enough node ranges, and that each is large enough.
 fn node_ranges(spec: &ClusterSpec, problems: &mut Problems) {
     let all = YamlPath::of("spec.kubernetes");
     let kubernetes = &spec.kubernetes;

@@ -1,4 +1,4 @@
-//! What a cluster file must obey beyond its schema. Pure: problems carry addresses in the file, not positions.
+//! Validates a cluster file beyond its schema. Pure: problems refer to YAML paths, not to positions in the file.
 
 mod addons;
 mod addresses;
@@ -23,20 +23,21 @@ pub use hosts::architecture;
 pub use registry::auths;
 pub use roles::MASTER;
 
-/// The version of the API that both kinds have.
+/// The `apiVersion` of both kinds.
 pub const API_VERSION: &str = "kubekey.kubesphere.io/v1alpha2";
 
-/// That of KubeKey 1, whose files have nearly the same fields.
+/// The `apiVersion` of KubeKey 1, whose files have nearly the same fields.
 const KUBEKEY_1: &str = "kubekey.kubesphere.io/v1alpha1";
 
-/// Everything that is wrong with the file of a cluster that does not stand yet.
+/// Returns all problems in the file of a cluster that is not installed yet.
 pub fn validate_new(file: &ClusterFile) -> Vec<Problem> {
     let mut problems = Problems(validate(file));
     problems.0.extend(guards(file));
     problems.0
 }
 
-/// What no new cluster should have. Earlier releases took it, and clusters run with it: their owners must get through with every command.
+/// Returns the problems that are errors only for new clusters. Earlier releases accepted these values, so every command must keep working
+/// on clusters that use them.
 pub fn guards(file: &ClusterFile) -> Vec<Problem> {
     let mut problems = Problems::default();
     endpoint::guard(&file.spec, &mut problems);
@@ -45,7 +46,7 @@ pub fn guards(file: &ClusterFile) -> Vec<Problem> {
     problems.0
 }
 
-/// Everything that is wrong with a cluster file, whether its cluster stands or not.
+/// Returns the problems that are errors for both new and existing clusters.
 pub fn validate(file: &ClusterFile) -> Vec<Problem> {
     let spec = &file.spec;
     let mut problems = Problems::default();
@@ -70,7 +71,7 @@ pub fn validate(file: &ClusterFile) -> Vec<Problem> {
     problems.0
 }
 
-/// Checks what every kind begins with.
+/// Checks the `apiVersion` and name, which every kind has.
 pub fn header(api_version: &str, name: &str, problems: &mut Problems) {
     if api_version != API_VERSION {
         problems.add(YamlPath::of("apiVersion"), format!("apiVersion must be {API_VERSION}"));
@@ -81,7 +82,7 @@ pub fn header(api_version: &str, name: &str, problems: &mut Problems) {
     }
 }
 
-/// Problems as they are found.
+/// Collects problems.
 #[derive(Default)]
 pub struct Problems(pub Vec<Problem>);
 
@@ -90,14 +91,14 @@ impl Problems {
         self.0.push(problem);
     }
 
-    /// Adds a problem, which may still get a hint.
+    /// Adds a problem and returns it, so that the caller can add a hint.
     pub fn add(&mut self, path: YamlPath, message: impl Into<String>) -> &mut Problem {
         self.0.push(Problem::new(path, message));
         let last = self.0.len() - 1;
         &mut self.0[last]
     }
 
-    /// A value that must be one of a few; empty ones only where `known` has them.
+    /// Checks that a value is in `known`. An empty value is valid only if `known` lists it.
     pub fn one_of(&mut self, path: YamlPath, given: &str, known: &[&str]) {
         if !known.contains(&given) {
             let named: Vec<&str> = known.iter().copied().filter(|known| !known.is_empty()).collect();
@@ -106,7 +107,7 @@ impl Problems {
         }
     }
 
-    /// A port that is not 0.
+    /// Checks that a port is not 0.
     pub fn port(&mut self, path: YamlPath, port: u16) {
         if port == 0 {
             let message = format!("{path} must be between 1 and 65535");
@@ -114,7 +115,7 @@ impl Problems {
         }
     }
 
-    /// A path on a host, from its root.
+    /// Checks that a host path is absolute.
     pub fn absolute(&mut self, path: YamlPath, given: &str) {
         if !given.starts_with('/') || given.split('/').any(|part| part == "..") {
             let message = format!("{path} must be a path that begins with \"/\" and has no \"..\" in it");
@@ -122,7 +123,7 @@ impl Problems {
         }
     }
 
-    /// Flags for a program, as `flag=value` without the dashes.
+    /// Checks command-line flags written as `flag=value` without the dashes.
     pub fn flags(&mut self, path: &YamlPath, flags: &[String]) {
         for (index, flag) in flags.iter().enumerate() {
             let path = path.index(index);

@@ -7,7 +7,7 @@ use crate::cluster::{ClusterSpec, MetricsEngine, Monitoring, Receiver, ReceiverK
 use crate::quantity::parse_quantity;
 use crate::yaml::{Problem, YamlPath};
 
-/// Ports that Kubernetes gives to services of type NodePort, unless told otherwise (API server, `--service-node-port-range`).
+/// The default NodePort range (API server, `--service-node-port-range`).
 const NODE_PORTS: std::ops::RangeInclusive<u16> = 30000..=32767;
 
 pub fn check(spec: &ClusterSpec, problems: &mut Problems) {
@@ -35,7 +35,7 @@ pub fn check(spec: &ClusterSpec, problems: &mut Problems) {
     let mut seen: Vec<&str> = Vec::new();
     for (index, receiver) in monitoring.receivers.iter().enumerate() {
         let path = YamlPath::of("spec.monitoring.receivers").index(index);
-        // It becomes a part of an address.
+        // The name becomes part of an address.
         if !names::is_label_value(&receiver.name) || ["", "none"].contains(&receiver.name.as_str()) {
             problems.add(path.key("name"), format!("{:?} cannot be the name of a receiver", receiver.name));
         } else if seen.contains(&receiver.name.as_str()) {
@@ -63,7 +63,7 @@ pub fn check(spec: &ClusterSpec, problems: &mut Problems) {
     }
 }
 
-/// What Prometheus can do and VictoriaMetrics cannot.
+/// Reports settings that Prometheus supports and VictoriaMetrics does not.
 fn victoriametrics(monitoring: &Monitoring, problems: &mut Problems) {
     let path = YamlPath::of("spec.monitoring");
     let hours = monitoring.retention.strip_suffix('h').and_then(|hours| hours.parse::<u32>().ok());
@@ -77,7 +77,7 @@ fn victoriametrics(monitoring: &Monitoring, problems: &mut Problems) {
     }
 }
 
-/// A label, an operator and a value in quotes, as Alertmanager's configuration has them ("Matcher").
+/// Whether `text` is an Alertmanager matcher: a label, an operator and a quoted value ("Matcher").
 fn is_matcher(text: &str) -> bool {
     let label = text.find(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_').unwrap_or(text.len());
     let rest = &text[label..];
@@ -109,7 +109,7 @@ fn complete(path: &YamlPath, receiver: &Receiver, problems: &mut Problems) {
     }
 }
 
-/// Whole hours, days, weeks or years, as Prometheus has them.
+/// Whether `text` is a Prometheus duration in whole hours, days, weeks or years.
 fn is_age(text: &str) -> bool {
     text.strip_suffix(['h', 'd', 'w', 'y']).is_some_and(|number| number.parse::<u32>().is_ok_and(|number| number > 0))
 }

@@ -6,9 +6,9 @@ use super::{Problems, addresses, hosts};
 use crate::cluster::{ClusterSpec, NetworkPlugin};
 use crate::yaml::{Problem, YamlPath};
 
-/// Widest IPv4 range for services that the API server takes.
+/// The shortest IPv4 prefix that the API server accepts for the service CIDR.
 const SERVICES_V4: u8 = 12;
-/// Widest IPv6 range for services that the API server takes.
+/// The shortest IPv6 prefix that the API server accepts for the service CIDR.
 const SERVICES_V6: u8 = 108;
 
 pub fn check(spec: &ClusterSpec, problems: &mut Problems) {

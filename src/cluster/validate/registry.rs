@@ -30,7 +30,7 @@ pub fn check(spec: &ClusterSpec, problems: &mut Problems) {
     virtual_address(&all.key("virtualAddress"), spec, problems);
 }
 
-/// Checks that the address is one that registry hosts can pass on, and nobody's yet.
+/// Checks that the virtual IP can move between the registry hosts and is not already in use.
 fn virtual_address(path: &YamlPath, spec: &ClusterSpec, problems: &mut Problems) {
     let address = spec.registry.virtual_address.as_str();
     if address.is_empty() {
@@ -59,7 +59,7 @@ fn pull(path: &YamlPath, spec: &ClusterSpec, problems: &mut Problems) {
     problems.port(path.key("port"), pull.port);
     let name = registry.private_registry.split('/').next().unwrap_or_default();
     let port = name.rsplit_once(':').and_then(|(_, port)| port.parse().ok()).unwrap_or(443);
-    // The default makes way: see `filled`.
+    // The default port moves aside on a conflict; see `filled`.
     if pull.port == port && port != PULL_PORT {
         problems.add(path.key("port"), format!("{path}.port cannot be the registry's own port, {port}"));
     }
@@ -103,11 +103,11 @@ pub fn auths(path: &YamlPath, auths: &BTreeMap<String, RegistryAuth>, problems: 
     }
 }
 
-/// Checks the name of a registry: a host, perhaps a port, perhaps a path.
+/// Checks a registry name: a host with an optional port and path.
 fn host(path: YamlPath, text: &str, problems: &mut Problems) {
     if let Some((_, rest)) = text.split_once("://") {
         let message = format!("{path} must be a host name, without a scheme");
-        // What stands before an @ may be a password.
+        // Drop the part before `@`: it may be a password.
         let bare = rest.rsplit('@').next().unwrap_or_default().trim_end_matches('/').to_owned();
         problems.push(Problem::new(path, message).hint(format!("write \"{bare}\"")));
         return;

@@ -1,17 +1,17 @@
-//! Role groups: that they name hosts that are there, and enough of them.
+//! Checks that role groups name existing hosts, and enough of them.
 
 use crate::cluster::{ClusterSpec, EtcdKind, Role, ranges};
 use crate::yaml::{Problem, YamlPath, nearest};
 
 use super::Problems;
 
-/// KubeKey's older name of the role of control planes.
+/// KubeKey's older name for the control plane role.
 pub const MASTER: &str = "master";
 
 pub fn check(spec: &ClusterSpec, problems: &mut Problems) {
     let all = YamlPath::of("spec.roleGroups");
     let known: Vec<&str> = spec.hosts.iter().map(|host| host.name.as_str()).collect();
-    // An invalid name of a host has its own error, whose hint is the name that the roles use.
+    // An invalid host name has its own error, whose hint suggests the name that the roles use.
     let corrected: Vec<String> = known.iter().map(|name| name.to_lowercase().replace('_', "-")).collect();
     for (role, members) in &spec.role_groups.0 {
         let mut seen: Vec<String> = Vec::new();
@@ -43,7 +43,7 @@ pub fn check(spec: &ClusterSpec, problems: &mut Problems) {
         problems.push(Problem::new(all.clone(), "the cluster has no control plane").hint(hint));
     }
     if spec.etcd.kind == EtcdKind::Kubekey {
-        // That a new etcd has an odd number of them is seen with its hosts: one that stands may have lost a member.
+        // The odd member count of a new etcd is checked later, on the hosts: an existing etcd may have lost a member.
         if members(spec, Role::Etcd).is_empty() {
             let hint = "name one, three or five hosts in spec.roleGroups.etcd";
             problems.push(Problem::new(all.clone(), "the cluster has no etcd").hint(hint));
@@ -67,7 +67,7 @@ pub fn members(spec: &ClusterSpec, role: Role) -> Vec<String> {
     members
 }
 
-/// A role of the user's own is for scripts; one that no script names may be a slip of the pen.
+/// Custom roles are for scripts, so a role that no script uses may be a typo.
 fn misspelt(spec: &ClusterSpec, role: &str, problems: &mut Problems) {
     let known = [&Role::ALL.map(Role::name)[..], &[MASTER]].concat();
     let system = &spec.system;

@@ -22,7 +22,7 @@ pub fn check(spec: &ClusterSpec, problems: &mut Problems) {
     host_lines(YamlPath::of("spec.dns.dnsEtcHosts"), &spec.dns.dns_etc_hosts, problems);
 }
 
-/// Checks scripts of the user's.
+/// Checks the user's scripts.
 pub fn scripts(path: &YamlPath, scripts: &[CustomScript], spec: &ClusterSpec, problems: &mut Problems) {
     for (index, script) in scripts.iter().enumerate() {
         let path = path.index(index);
