@@ -1,7 +1,7 @@
-//! Fields that take one of a few values: an enum for each, with the spellings of the file.
+//! Enums for fields that take one of a few values, with their spelling in the file.
 //!
-//! The schema lists the values, so [`crate::yaml`] refuses others with their line and a suggestion. A `match` over an enum
-//! shows the compiler every place that an added value concerns.
+//! The schema lists the values, so [`crate::yaml`] rejects others with a line number and a suggestion. With enums, the compiler finds every
+//! `match` that a new value affects.
 
 use std::fmt;
 
@@ -21,10 +21,10 @@ macro_rules! choices {
         }
 
         impl $name {
-            /// Every one of them, in the order above.
+            /// All variants, in declaration order.
             pub const ALL: &'static [Self] = &[$(Self::$variant),+];
 
-            /// As the file spells it.
+            /// Returns the spelling in the file.
             pub const fn name(self) -> &'static str {
                 match self { $(Self::$variant => $text,)+ }
             }
@@ -39,7 +39,7 @@ macro_rules! choices {
 }
 
 choices! {
-    /// How kk reaches a host; KubeKey 4 spells it so.
+    /// How kk connects to a host. The spelling follows KubeKey 4.
     ConnectorKind {
         #[default]
         Ssh = "ssh",
@@ -145,7 +145,7 @@ choices! {
         Crio = "crio",
         Isula = "isula",
     }
-    /// Who runs etcd.
+    /// Who manages etcd.
     EtcdKind {
         /// kk, as a systemd service on the hosts of role `etcd`.
         #[default]
@@ -177,7 +177,7 @@ choices! {
         Prometheus = "prometheus",
         VictoriaMetrics = "victoriametrics",
     }
-    /// How somebody gets alerts.
+    /// How a receiver gets alerts.
     ReceiverKind {
         #[default]
         Webhook = "webhook",
@@ -192,7 +192,7 @@ choices! {
         Required = "required",
         None = "none",
     }
-    /// How bad it is.
+    /// The severity of an alert.
     Severity {
         #[default]
         Critical = "critical",
@@ -210,13 +210,13 @@ impl RegistryKind {
 }
 
 impl LoadBalancer {
-    /// Whether the endpoint has an address of its own, which moves from one control plane to another.
+    /// Whether the endpoint has a virtual IP that moves between control planes.
     pub const fn is_virtual(self) -> bool {
         matches!(self, Self::Keepalived | Self::KubeVip)
     }
 }
 
-/// What a host is for. A cluster file may have further role groups; those are for scripts.
+/// The role of a host. A cluster file may have additional role groups for scripts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Role {
     ControlPlane,
@@ -229,7 +229,7 @@ impl Role {
     /// Every role that kk acts on.
     pub const ALL: [Self; 4] = [Self::ControlPlane, Self::Worker, Self::Etcd, Self::Registry];
 
-    /// As `roleGroups` spells it; KubeKey's files may say `master` for control planes too.
+    /// Returns the spelling in `roleGroups`. KubeKey files may also use `master` for control planes.
     pub const fn name(self) -> &'static str {
         match self {
             Self::ControlPlane => "control-plane",

@@ -1,4 +1,4 @@
-//! From a cluster file to a [`Cluster`]: every default filled in.
+//! Converts a cluster file to a [`Cluster`] by filling in all defaults.
 
 use std::path::Path;
 
@@ -7,7 +7,7 @@ use secrecy::ExposeSecret;
 use super::validate::MASTER;
 use super::{Cluster, ClusterFile, Distribution, EtcdKind, PULL_PORT, RegistryKind, Role, folders, ranges};
 
-/// The cluster of a file, with every default filled in.
+/// Returns the cluster for a file, with all defaults filled in.
 pub fn resolve(file: ClusterFile, path: &Path) -> Cluster {
     let ClusterFile { metadata, spec, .. } = filled(file);
     Cluster { name: metadata.name, spec, path: path.to_owned() }
@@ -17,7 +17,7 @@ pub fn resolve(file: ClusterFile, path: &Path) -> Cluster {
 pub fn filled(mut file: ClusterFile) -> ClusterFile {
     let spec = &mut file.spec;
     for host in &mut spec.hosts {
-        // Left empty is not given.
+        // Treat an empty value as unset.
         for secret in [&mut host.password, &mut host.private_key, &mut host.private_key_passphrase] {
             secret.take_if(|secret| secret.expose_secret().is_empty());
         }
@@ -32,7 +32,7 @@ pub fn filled(mut file: ClusterFile) -> ClusterFile {
         }
     }
 
-    // KubeKey takes this address for none; no other host reaches it.
+    // KubeKey treats this address as unset, and no other host can reach it.
     if spec.control_plane_endpoint.address == "127.0.0.1" {
         spec.control_plane_endpoint.address.clear();
     }
@@ -61,7 +61,7 @@ pub fn filled(mut file: ClusterFile) -> ClusterFile {
         }
     }
 
-    // Whatever the file names for this role besides.
+    // Unless kk manages etcd itself, this overrides the hosts that the file lists for the role.
     let members = match spec.etcd.kind {
         EtcdKind::Kubekey => None,
         EtcdKind::Kubeadm => Some(spec.role_groups.0.get(Role::ControlPlane.name()).cloned().unwrap_or_default()),
@@ -93,7 +93,7 @@ pub fn filled(mut file: ClusterFile) -> ClusterFile {
             spec.kubernetes.distribution = distribution;
         }
     }
-    // As with KubeKey, whatever the cluster's name is. A cluster that runs may have another one.
+    // As in KubeKey, the default does not depend on the cluster name. An existing cluster may use another domain.
     spec.kubernetes.dns_domain_is_usual = spec.kubernetes.dns_domain.is_none();
     spec.kubernetes.dns_domain.get_or_insert_with(|| "cluster.local".into());
     if spec.kubernetes.version.starts_with(|letter: char| letter.is_ascii_digit()) {
@@ -107,7 +107,7 @@ pub fn filled(mut file: ClusterFile) -> ClusterFile {
         &mut registry.registry_data_dir,
         &mut registry.containerd_data_dir,
     ] {
-        // One spelling for all who compare directories.
+        // Normalize the paths, so that directories can be compared.
         if let Some(plain) = folders::plain(folder) {
             *folder = plain;
         }

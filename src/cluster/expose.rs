@@ -1,4 +1,4 @@
-//! How secrets of a file are shown: not at all.
+//! Redacts secrets when a file is displayed.
 
 use secrecy::SecretString;
 use serde::Serializer;
@@ -14,12 +14,12 @@ pub fn hidden<S: Serializer>(secret: &Option<SecretString>, serializer: S) -> Re
     }
 }
 
-/// Hides what is probably a secret where users write what they like: values below keys such as `password`, flags such
-/// as `oidc-client-secret=…`, and passwords inside URLs.
+/// Redacts likely secrets in free-form values: values under keys such as `password`, flags such as `oidc-client-secret=…`, and passwords in
+/// URLs.
 pub fn hide(value: &mut Value) {
     match value {
         Value::Object(object) => {
-            // As environments of containers and arguments of kubeadm are written.
+            // Name and value pairs, as in container environments and kubeadm arguments.
             let named = object.get("name").and_then(Value::as_str).is_some_and(names_secret);
             for (key, value) in object {
                 match names_secret(key) || (named && key == "value") {
@@ -44,7 +44,7 @@ pub fn hide(value: &mut Value) {
     }
 }
 
-/// Hides every text and number of a value that is a secret as a whole.
+/// Redacts every string and number in a value that is entirely secret.
 fn hide_all(value: &mut Value) {
     match value {
         Value::String(text) if text.is_empty() => {}
@@ -55,14 +55,14 @@ fn hide_all(value: &mut Value) {
     }
 }
 
-/// Whether [`hide`] finds anything to hide in it. What such a value is merged into is a secret too.
+/// Whether [`hide`] would redact anything. Whatever such a value is merged into is secret too.
 pub fn holds_secret(value: &Value) -> bool {
     let mut shown = value.clone();
     hide(&mut shown);
     shown != *value
 }
 
-/// The same for the text of a systemd unit, whose variables may be secrets: `DB_PASSWORD=x`, a proxy's URL with a password.
+/// Whether the text of a systemd unit has a secret in its variables, such as `DB_PASSWORD=x` or a proxy URL with a password.
 pub fn unit_holds_secret(text: &str) -> bool {
     let mut shown = text.to_owned();
     hide_in_urls(&mut shown);
@@ -74,7 +74,7 @@ pub fn unit_holds_secret(text: &str) -> bool {
     shown != text || named.any(|(names, _)| names.split('=').any(names_secret))
 }
 
-/// `https://user:secret@host` without the secret.
+/// Redacts the password in URLs such as `https://user:secret@host`.
 pub fn hide_in_urls(text: &mut String) {
     let mut shown = String::new();
     let mut rest = text.as_str();

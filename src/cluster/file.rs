@@ -19,12 +19,12 @@ pub fn load(path: &Path) -> Result<Cluster, LoadError> {
     Ok(defaults::resolve(file, path))
 }
 
-/// Checks a file that was read. All its errors come at once.
+/// Validates a parsed file and reports all errors together.
 pub fn read(source: &ParsedFile) -> Result<ClusterFile, Diagnostics> {
     checked(source, validate)
 }
 
-/// The same for a cluster that does not stand yet: what earlier releases took, and no new cluster should have, is an error too.
+/// Like [`read`], for a cluster that is not installed yet. Also rejects values that only earlier releases accepted for new clusters.
 pub fn read_new(source: &ParsedFile) -> Result<ClusterFile, Diagnostics> {
     checked(source, validate_new)
 }

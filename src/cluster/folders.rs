@@ -1,17 +1,17 @@
-//! Which directories of a host belong to somebody already. What `kk` empties or changes must lie elsewhere.
+//! The host directories that already have an owner. `kk` must not empty or change them.
 
 use std::fmt;
 
-/// To whom a directory belongs.
+/// The owner of a directory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FolderOwner {
-    /// The directory and all below it are the operating system's.
+    /// The directory and everything in it belong to the operating system.
     System,
-    /// The directory and all below it are another program's.
+    /// The directory and everything in it belong to other software.
     Program(&'static str),
-    /// The directory holds directories of several owners; one below it may be used.
+    /// The directory has subdirectories of several owners. A subdirectory may be used.
     Shared,
-    /// A home directory; one below it may be used.
+    /// A home directory. A subdirectory may be used.
     Home,
     /// The directory is emptied by the operating system itself.
     Temporary,
@@ -29,7 +29,7 @@ impl fmt::Display for FolderOwner {
     }
 }
 
-/// Of two entries that hold a directory, the longer counts.
+/// If several entries contain a directory, the longest one applies.
 const KNOWN: &[(&str, FolderOwner)] = &[
     ("/", FolderOwner::Shared),
     ("/bin", FolderOwner::System),
@@ -105,8 +105,7 @@ const KNOWN: &[(&str, FolderOwner)] = &[
     ("/var/tmp", FolderOwner::Temporary),
 ];
 
-/// To whom a directory belongs, or something that is in it. `None`: it is free for use. The path is in its [`plain`]
-/// spelling.
+/// Returns the owner of a directory or of something in it, or `None` if it is free to use. The path must be normalized with [`plain`].
 pub fn owner(folder: &str) -> Option<FolderOwner> {
     if let Some((_, owner)) = KNOWN.iter().find(|(known, _)| *known == folder) {
         return Some(*owner);
@@ -127,8 +126,8 @@ pub fn lies_in(path: &str, folder: &str) -> bool {
     path.strip_prefix(folder.trim_end_matches('/')).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
-/// An absolute path without `//`, `/./` and a slash at its end. `None`: it is relative or has `..` in it, which leads
-/// elsewhere where the part before it is a link.
+/// Normalizes an absolute path: removes `//`, `/./` and a trailing slash. Returns `None` if the path is relative or has `..`, which
+/// resolves differently after a symlink.
 pub fn plain(path: &str) -> Option<String> {
     let mut plain = String::with_capacity(path.len());
     for part in path.strip_prefix('/')?.split('/') {

@@ -1,8 +1,8 @@
-//! Fields of earlier releases of KubeKey that its later ones renamed or dropped, and what stands in their place.
+//! Fields that later KubeKey releases renamed or removed, and their replacements.
 
 use crate::yaml::{ParsedFile, Segment, YamlPath};
 
-/// Where a field was, and what to do with it. `[]` stands for every element of a list.
+/// The path of each former field, with a hint. `[]` means every element of a list.
 const FORMER: [(&str, &str); 14] = [
     ("spec.lbKubeapiserver", "write controlPlaneEndpoint"),
     ("spec.enabledAddons", "remove it: kk addon apply NAME installs one addon alone"),
@@ -20,7 +20,7 @@ const FORMER: [(&str, &str); 14] = [
     ("spec.addons[].sources.chart.namespace", "write namespace beside the name of the addon"),
 ];
 
-/// The former fields that a file has, by the places of their keys.
+/// Returns a hint for each former field in a file, with the position of its key.
 pub fn hints(source: &ParsedFile) -> Vec<((usize, usize), &'static str)> {
     let mut found = Vec::new();
     for (place, hint) in FORMER {

@@ -1,4 +1,4 @@
-//! Harbor's own settings. All of them are kk's.
+//! Settings of Harbor. All are specific to kk.
 
 use std::collections::BTreeMap;
 
@@ -26,22 +26,22 @@ pub struct Harbor {
 }
 
 impl Harbor {
-    /// The site's own PostgreSQL, where the file names one.
+    /// Returns the site's own PostgreSQL, if configured.
     pub fn external_database(&self) -> Option<&HarborDatabase> {
         Some(&self.database).filter(|database| !database.host.is_empty())
     }
 
-    /// The same for Redis.
+    /// Returns the site's own Redis, if configured.
     pub fn external_redis(&self) -> Option<&HarborRedis> {
         Some(&self.redis).filter(|redis| !redis.address.is_empty())
     }
 
-    /// Whether all that must outlive a Harbor is kept by services of the site, so that several can work on it.
+    /// Whether all of Harbor's persistent state is in the site's own services, so that several instances can share it.
     pub fn keeps_nothing(&self) -> bool {
         self.external_database().is_some() && self.external_redis().is_some() && self.bucket().is_some()
     }
 
-    /// The bucket for images, where the file names one.
+    /// Returns the S3 bucket for images, if configured.
     pub fn bucket(&self) -> Option<&HarborS3> {
         Some(&self.s3).filter(|s3| !s3.endpoint.is_empty())
     }

@@ -89,12 +89,12 @@ impl Host {
         self.connector.kind == ConnectorKind::Local
     }
 
-    /// The IPv4 part of the address inside the cluster.
+    /// Returns the IPv4 part of the internal address.
     pub fn internal_ipv4(&self) -> &str {
         self.internal_address.split(',').next().unwrap_or_default().trim()
     }
 
-    /// The IPv6 part, where there is one.
+    /// Returns the IPv6 part of the internal address, if any.
     pub fn internal_ipv6(&self) -> Option<&str> {
         self.internal_address.split(',').map(str::trim).find(|address| address.contains(':'))
     }

@@ -33,51 +33,51 @@ use crate::digest::{Digest, Measured};
 use crate::disk::{self, DocumentKind, FileAccess};
 use crate::event::{Event, Events};
 
-/// A cache that this process alone writes to. Clones are views of the same one.
+/// A cache that only this process writes to. Clones share the same cache.
 #[derive(Clone, Debug)]
 pub struct Cache {
     root: PathBuf,
-    /// Of what is taken in.
+    /// The format in which new content is stored.
     form: StoredFormat,
-    /// Where what is taken in lies; `None`: in a file of its own.
+    /// Where new content is stored; `None` for a separate file.
     place: Option<BundlePlace>,
-    /// What this process has measured itself.
+    /// The digests that this process computed itself.
     measured: Arc<Mutex<HashSet<Digest>>>,
-    /// Held while an entry and its note are looked at or changed: two addresses may turn out to hold the same bytes.
+    /// Held while an entry and its note are read or changed, because two URLs may have the same content.
     entries: Arc<Mutex<()>>,
-    /// Downloads under way, by key.
+    /// Downloads in progress, by key.
     flights: Arc<Mutex<HashMap<String, Arc<tokio::sync::Mutex<()>>>>>,
     /// Held for as long as the cache is open.
     _lock: Arc<File>,
 }
 
-/// A file of the cache and what its bytes are.
+/// A cached file with its digests and size.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cached {
     pub path: PathBuf,
     pub measured: Measured,
     pub form: StoredFormat,
-    /// Where the bytes lie if the file is a bundle.
+    /// The location of the content, if the file is a bundle.
     pub place: Option<BundlePlace>,
 }
 
 impl Cached {
-    /// Something that is known, and lies elsewhere: there is nothing to open.
+    /// Returns an entry for known content that is stored elsewhere and cannot be opened.
     pub fn elsewhere(measured: Measured) -> Self {
         Self { path: PathBuf::new(), measured, form: StoredFormat::Plain, place: None }
     }
 
-    /// Whether there is a file.
+    /// Whether the content has a local file.
     pub fn is_here(&self) -> bool {
         !self.path.as_os_str().is_empty()
     }
 
-    /// Whether the file holds these bytes as they are, and no others.
+    /// Whether the file contains exactly this content, uncompressed.
     pub fn is_plain(&self) -> bool {
         self.is_here() && self.form == StoredFormat::Plain && self.place.is_none()
     }
 
-    /// Its content, whatever its form.
+    /// Opens the content, in whichever format it is stored.
     pub fn open(&self) -> io::Result<Box<dyn Read + Send>> {
         match (&self.place, self.form) {
             (Some(place), _) => {
@@ -94,8 +94,8 @@ impl Cached {
 }
 
 impl Cache {
-    /// The directory that is meant where nobody says otherwise: `export` in `$KK_CACHE`, else in `kk` of the user's cache
-    /// directory. `None` where neither is known.
+    /// Returns the default cache directory: `export` under `$KK_CACHE`, or else under `kk` in the user's cache directory. `None` if neither
+    /// is known.
     pub fn default_root() -> Option<PathBuf> {
         let set = |name| env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from);
         let own = set("KK_CACHE");
@@ -131,27 +131,26 @@ impl Cache {
         }
     }
 
-    /// The same cache, which takes in what follows in this form.
+    /// Returns a view of the cache that stores new content in this format.
     pub fn in_form(&self, form: StoredFormat) -> Arc<Self> {
         Arc::new(Self { form, ..self.clone() })
     }
 
-    /// The same cache, which takes in what follows at this place of a bundle.
+    /// Returns a view of the cache that stores new content at this location in a bundle.
     pub fn at(&self, place: BundlePlace) -> Arc<Self> {
         Arc::new(Self { place: Some(place), ..self.clone() })
     }
 
-    /// Whether this process has taken the digests of this content, so that nothing but a bad disk can have changed it.
+    /// Whether this process hashed the content itself, so that only a faulty disk can have changed it.
     pub fn has_measured(&self, digest: &Digest) -> bool {
         self.measured.lock().unwrap_or_else(PoisonError::into_inner).contains(digest)
     }
 
-    /// The directory that it is in.
     pub fn root(&self) -> &Path {
         &self.root
     }
 
-    /// The file of this digest, where it is there whole.
+    /// Returns the file with this digest, if it is complete.
     pub fn find(&self, digest: &Digest) -> Result<Option<Cached>, FetchError> {
         let _held = self.hold();
         self.entry(digest)
@@ -166,7 +165,7 @@ impl Cache {
         };
         match self.note(digest).filter(|noted| noted.length == length && noted.place.is_none()) {
             Some(note) => Ok(Some(self.cached(note))),
-            // Cut by a full disk, or by hand: fetched again.
+            // Truncated by a full disk or by hand, so fetch it again.
             None => self.drop_entry(digest).map(|()| None),
         }
     }
@@ -177,7 +176,7 @@ impl Cache {
         let end = place.offset.saturating_add(note.length);
         match fs::metadata(self.bundle_path(place)) {
             Ok(bundle) if bundle.len() >= end => Ok(Some(self.cached(note))),
-            // The bundle was removed, or its user has cut it.
+            // The user removed or truncated the bundle.
             _ => self.drop_entry(digest).map(|()| None),
         }
     }
@@ -188,19 +187,19 @@ impl Cache {
         Cached { path, measured, form, place }
     }
 
-    /// Notes that the file of this digest was used now, which keeps it from being pruned for its age.
+    /// Marks the file with this digest as just used, so that it is not pruned by age.
     pub fn touch(&self, digest: &Digest) {
         let note = disk::open_own(&note_path(&self.blob(digest)));
-        // What cannot be noted is fetched again one day.
+        // If this fails, the file is at worst pruned and fetched again.
         let _ = note.and_then(|note| note.set_modified(SystemTime::now()));
     }
 
-    /// What is noted of the file of this digest, whether or not the file is there.
+    /// Returns the note for this digest, even if the file is missing.
     pub(super) fn note(&self, digest: &Digest) -> Option<WholeFileNote> {
         WholeFileNote::read(&disk::read_text(&note_path(&self.blob(digest)), DocumentKind::Note).ok()?, digest)
     }
 
-    /// Forgets the file of this digest.
+    /// Removes the file with this digest from the cache.
     pub fn evict(&self, digest: &Digest) -> Result<(), FetchError> {
         let _held = self.hold();
         self.drop_entry(digest)
@@ -219,7 +218,7 @@ impl Cache {
         Ok(())
     }
 
-    /// Keeps bytes that are in memory.
+    /// Stores bytes from memory.
     pub fn insert(&self, bytes: &[u8]) -> Result<Cached, FetchError> {
         let measured = Measured::of(bytes);
         let _held = self.hold();
@@ -232,8 +231,7 @@ impl Cache {
         self.adopt(&path, WholeFileNote { measured, form: StoredFormat::Plain, length, place: None })
     }
 
-    /// Waits until nobody else downloads under this key, and keeps others waiting meanwhile. Who waited looks for the
-    /// file once more.
+    /// Locks this download key, waiting for any other download of it. After waiting, the caller must look for the file again.
     pub(super) async fn flight(&self, key: &str) -> OwnedMutexGuard<()> {
         let flight = {
             let mut flights = self.flights.lock().unwrap_or_else(PoisonError::into_inner);
@@ -242,29 +240,29 @@ impl Cache {
         flight.lock_owned().await
     }
 
-    /// What has arrived of the download with this key (hex digits).
+    /// Opens the partial download with this key (hex digits).
     ///
-    /// `checked_later` says that the whole will be compared with a digest known beforehand. Otherwise bytes that may
-    /// not have reached the disk before a loss of power are given up.
+    /// `checked_later` means that the complete file will be checked against a known digest. Otherwise, bytes that a power loss may have
+    /// kept from reaching the disk are discarded.
     pub fn part(&self, key: &str, checked_later: bool) -> Result<PartialFile, FetchError> {
         if self.form != StoredFormat::Plain {
             return PartialFile::open(self.part_path(&format!("{key}.frames")), checked_later, self.form);
         }
-        // What was begun goes on where it is.
+        // Resume a started download in its existing location.
         let (own, placed) = (self.part_path(key), self.part_path(&format!("{key}.place")));
         let begun = PartNote::read(&placed).map(|note| note.place);
         let place = begun.filter(|place| self.bundle_path(place).exists());
         if let Some(place) = place.or_else(|| self.place.clone().filter(|_| !own.exists())) {
             match PartialFile::open_in_bundle(placed.clone(), &self.bundle_path(&place), place, checked_later) {
                 Ok(part) => return Ok(part),
-                // It is packed from a file of its own then.
+                // Fall back to a separate file, which is packed later.
                 Err(error) => log::debug!("{}: {error}", placed.display()),
             }
         }
         PartialFile::open(own, checked_later, self.form)
     }
 
-    /// Keeps what `write` writes. The same name (any text) stands for the same content: what an interrupted run left is written again.
+    /// Stores the output of `write`. The same name (any text) must mean the same content. The leftover of an interrupted run is rewritten.
     pub fn keep<E>(
         &self,
         name: &str,
@@ -278,8 +276,8 @@ impl Cache {
         }
     }
 
-    /// Makes a whole part a file of the cache. Where another address has brought the same bytes meanwhile, theirs stay:
-    /// somebody may be reading them.
+    /// Moves a completed download into the cache. If another URL has delivered the same bytes in the meantime, keeps that file, because it
+    /// may be in use.
     pub fn complete(&self, part: PartialFile) -> Result<Cached, FetchError> {
         let (path, note) = part.finish()?;
         let _held = self.hold();
@@ -296,7 +294,7 @@ impl Cache {
         self.entries.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Where what is known about the address with this key is kept.
+    /// Returns the path of the download record for this key.
     pub(super) fn record_path(&self, key: &str) -> PathBuf {
         self.root.join("records").join(key)
     }
@@ -309,11 +307,11 @@ impl Cache {
         self.root.join("blobs/sha256").join(digest.hex())
     }
 
-    /// The note comes first: a file of the cache without one would have to be fetched again.
+    /// Writes the note first: a cached file without a note would have to be fetched again.
     fn adopt(&self, whole: &Path, note: WholeFileNote) -> Result<Cached, FetchError> {
         let path = self.blob(&note.measured.sha256);
         write_whole(&note_path(&path), note.text().as_bytes())?;
-        // What is in a bundle is in its place, and `whole` is the note of how much of it had arrived.
+        // Content in a bundle is already in place, and `whole` is only its progress note.
         let placed = if note.place.is_some() { fs::remove_file(whole) } else { fs::rename(whole, &path) };
         placed.map_err(FetchError::disk(&path, "cannot be put in place"))?;
         self.measured.lock().unwrap_or_else(PoisonError::into_inner).insert(note.measured.sha256);
@@ -321,7 +319,7 @@ impl Cache {
     }
 }
 
-/// Writes a small file so that it is there whole or not at all.
+/// Writes a small file atomically.
 pub(super) fn write_whole(path: &Path, bytes: &[u8]) -> Result<(), FetchError> {
     disk::replace(path, bytes, FileAccess::Readable).map_err(FetchError::disk(path, "cannot be written"))
 }

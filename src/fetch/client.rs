@@ -13,7 +13,7 @@ use crate::image::proxy::Proxies;
 use crate::image::tls::{ServerTrust, client_config};
 use crate::printable;
 
-/// Checksum files are no longer than this.
+/// Maximum size of a checksum file.
 const LONGEST_TEXT: usize = 4 << 20;
 
 /// Fetches files over HTTP and HTTPS.
@@ -25,10 +25,10 @@ pub struct DownloadClient {
     proxies: Proxies,
 }
 
-/// What a server says about a file before it is fetched.
+/// The server's information about a file, before it is downloaded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Probe {
-    /// Bytes, where the server says so.
+    /// Size in bytes, if the server reports it.
     pub size: Option<u64>,
 }
 
@@ -51,7 +51,7 @@ impl DownloadClient {
         &self.mirrors
     }
 
-    /// Whether the file is there, and how long it is. Servers that do not answer such questions leave it open.
+    /// Checks that the file exists and gets its size. Both stay unknown if the server does not support such requests.
     pub async fn probe(&self, url: &str) -> Result<Probe, FetchError> {
         let target = self.target(url)?;
         let shown = self.shown(&target);
@@ -61,7 +61,7 @@ impl DownloadClient {
                 let answer = ask(self.http.request(Method::HEAD, target.clone()), &shown).await?;
                 match answer.status().as_u16() {
                     200..=299 => {
-                        // The body of an answer to HEAD is empty, so its own idea of a length is 0.
+                        // Read the header: a HEAD response has an empty body, so its body length is 0.
                         let length = answer.headers().get(CONTENT_LENGTH).and_then(|value| value.to_str().ok());
                         Ok(Probe { size: length.and_then(|text| text.parse().ok()) })
                     }
@@ -76,12 +76,12 @@ impl DownloadClient {
         Ok(probe)
     }
 
-    /// A small text, such as a checksum file.
+    /// Fetches a small text, such as a checksum file.
     pub async fn text(&self, url: &str) -> Result<String, FetchError> {
         self.text_up_to(url, LONGEST_TEXT).await
     }
 
-    /// A text of at most so many bytes.
+    /// Fetches a text of at most `limit` bytes.
     pub async fn text_up_to(&self, url: &str, limit: usize) -> Result<String, FetchError> {
         let target = self.target(url)?;
         let shown = self.shown(&target);
@@ -104,14 +104,14 @@ impl DownloadClient {
                 Ok(bytes)
             })
             .await?;
-        // No list of checksums and no index begins so.
+        // A checksum list or an index never starts with `<`.
         if bytes.trim_ascii_start().starts_with(b"<") {
             return Err(FetchError::Html { url: shown });
         }
         String::from_utf8(bytes).map_err(|_| FetchError::NotText { url: shown })
     }
 
-    /// An address for messages, with the proxy by which it is asked.
+    /// Formats a URL for messages, including the proxy that is used for it.
     pub(super) fn shown(&self, target: &Url) -> String {
         let address = printable::address(target.as_str());
         match self.proxies.of(target) {
@@ -120,7 +120,7 @@ impl DownloadClient {
         }
     }
 
-    /// Where an address is really asked for: on its mirror, if there is one.
+    /// Returns the URL to request: the mirror's, if there is one.
     pub(super) fn target(&self, url: &str) -> Result<Url, FetchError> {
         let target = self.mirrors.file(url);
         match Url::parse(&target) {

@@ -1,4 +1,4 @@
-//! One file from an address into the cache.
+//! Downloads one file into the cache.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -15,10 +15,10 @@ use super::{Cache, Cached, DownloadClient, FetchError};
 use crate::digest::Digest;
 use crate::event::{Event, Events};
 
-/// How often a file is begun at all: what is left of an earlier download may be of other bytes.
+/// Maximum number of download starts per file: the leftover of an earlier download may have different content.
 const BEGINNINGS: u32 = 2;
 
-/// The longest file whose size nobody knows beforehand; the largest ISO images have a quarter of it.
+/// Size limit for a file of unknown size. The largest ISO images are a quarter of this.
 pub(super) const LARGEST_UNKNOWN: u64 = 64 << 30;
 
 /// What is known about a file before it is fetched.
@@ -30,40 +30,40 @@ pub struct Expected {
     pub size: Option<u64>,
 }
 
-/// What the tries of one download share.
+/// The state shared by all attempts of one download.
 struct Download<'a> {
     client: &'a DownloadClient,
     cache: &'a Arc<Cache>,
     target: Url,
-    /// The address as messages have it.
+    /// The URL as shown in messages.
     shown: String,
     expected: &'a Expected,
-    /// Names the part and the record in the cache.
+    /// The key of the partial file and the record in the cache.
     key: String,
     record_path: PathBuf,
     record: DownloadRecord,
-    /// What the last whole download gave, where nothing else says what the file must be.
+    /// The result of the last complete download, if nothing else identifies the expected content.
     last: Option<Cached>,
-    /// What has arrived; opened when it is first needed.
+    /// The partial file, opened on first use.
     part: Option<PartialFile>,
     events: &'a Events,
-    /// The last answer called itself an HTML page.
+    /// The last response had an HTML content type.
     html: bool,
-    /// How often it may still be begun again.
+    /// The number of restarts left.
     beginnings: u32,
 }
 
-/// How a download ended well.
+/// The outcome of a successful download.
 enum Arrived {
     /// All bytes are in the part.
     Whole(Box<PartialFile>),
-    /// The server says that its bytes are those of the last whole download.
+    /// The server reports no change since the last complete download.
     Unchanged(Cached),
 }
 
-/// What a server's answer is good for.
+/// How to use a server's response.
 enum ServerAnswer {
-    /// Its body belongs at the end of the part. The whole will then have so many bytes, if the server says so.
+    /// Append the body to the partial file. The number is the total size, if the server reports it.
     Rest(Response, Option<u64>),
     /// Nothing is missing.
     Whole,
@@ -71,9 +71,9 @@ enum ServerAnswer {
 }
 
 impl DownloadClient {
-    /// Fetches a file unless the cache has it, and continues where an earlier download was interrupted.
+    /// Fetches a file unless it is cached. Resumes an interrupted download.
     ///
-    /// Nothing is returned that has not the expected digest and size, where they are known.
+    /// The result always matches the expected digest and size, if they are known.
     pub async fn download(
         &self,
         cache: &Arc<Cache>,
@@ -137,7 +137,7 @@ impl Download<'_> {
         }
     }
 
-    /// One request. What has arrived is kept, however it ends.
+    /// Makes one request. Keeps the received bytes even if it fails.
     async fn attempt(&mut self) -> Result<Arrived, FailedTry> {
         let mut part = match self.part.take() {
             Some(part) => part,
@@ -174,11 +174,11 @@ impl Download<'_> {
         Ok(part)
     }
 
-    /// Asks for what is missing.
+    /// Requests the missing bytes.
     async fn ask(&mut self, part: &mut PartialFile) -> Result<ServerAnswer, FailedTry> {
         let known = self.expected.sha256.is_some();
         let resumable = known || self.record.if_range().is_some();
-        // Without a digest, what is there whole may be of an earlier version of the file.
+        // Without a digest, a complete partial file may be from an earlier version of the file.
         let useless = self.expected.size.is_some_and(|size| part.len() > size || (part.len() == size && !known));
         if !part.is_empty() && (useless || !resumable) {
             part.restart()?;
@@ -204,7 +204,7 @@ impl Download<'_> {
                 let actual = part.len();
                 part.restart()?;
                 self.beginnings = self.beginnings.saturating_sub(1);
-                // The server has no more bytes than were here: it is another file, and no transfer that broke off.
+                // The server has no more bytes to send, so this is a different file and not a broken transfer.
                 if let (0, Some(expected)) = (self.beginnings, self.expected.size) {
                     return Err(FetchError::Size { url: self.shown.clone(), expected, actual }.into());
                 }
@@ -232,7 +232,7 @@ impl Download<'_> {
         Ok(ServerAnswer::Rest(answer, announced))
     }
 
-    /// Takes in the body of an answer.
+    /// Appends the response body to the partial file.
     async fn receive(&mut self, answer: Response, part: PartialFile) -> Result<PartialFile, FailedTry> {
         let before = part.len();
         let limit = self.expected.size.unwrap_or(LARGEST_UNKNOWN);

@@ -1,4 +1,4 @@
-//! What can go wrong while something is fetched.
+//! Download errors.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -8,7 +8,7 @@ use crate::pace::TooSlow;
 use crate::printable;
 use crate::quantity;
 
-/// Why something could not be fetched. Addresses are shown without credentials.
+/// A download error. URLs are shown without credentials.
 #[derive(Debug, thiserror::Error)]
 pub enum FetchError {
     #[error("{url} is not an address that can be fetched")]
@@ -48,12 +48,12 @@ pub enum FetchError {
 }
 
 impl FetchError {
-    /// Whether the thing asked for is simply not there.
+    /// Whether the requested file does not exist.
     pub fn is_absent(&self) -> bool {
         matches!(self, Self::Status { status: 404 | 410, .. })
     }
 
-    /// Whether the same may succeed another time.
+    /// Whether a retry may succeed.
     pub fn is_transient(&self) -> bool {
         match self {
             Self::Unreachable { .. } | Self::Interrupted { .. } | Self::Slow { .. } | Self::Size { .. } => true,
@@ -62,7 +62,7 @@ impl FetchError {
         }
     }
 
-    /// What it says of the server, whatever was asked: the same for all files there. `None` where it is about one file.
+    /// Describes a failure of the whole server, the same for all its files. Returns `None` if the error concerns one file.
     pub fn of_server(&self) -> Option<String> {
         let Self::Unreachable { url, source } = self else { return None };
         let (scheme, rest) = url.split_once("://")?;
@@ -77,7 +77,7 @@ impl FetchError {
         move |source| Self::Disk { path: path.to_owned(), action, source }
     }
 
-    /// For `map_err` on files that are the user's own.
+    /// For `map_err` on the user's own files.
     pub fn local<E: std::error::Error + Send + Sync + 'static>(path: &Path) -> impl FnOnce(E) -> Self {
         move |source| Self::Local { path: path.to_owned(), source: source.into() }
     }

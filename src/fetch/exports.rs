@@ -14,10 +14,10 @@ use crate::bundle::Inventory;
 use crate::digest::Digest;
 use crate::disk::{self, DocumentKind, FileAccess};
 
-/// Directory of the records in the cache's directory.
+/// The cache subdirectory for export records.
 pub(super) const FOLDER: &str = "exports";
 
-/// Keeps what a bundle holds, in the cache's directory `root`, and gives the digest by which it is found.
+/// Records a bundle's inventory in the cache at `root`, and returns the digest that identifies it.
 pub fn record(root: &Path, inventory: &Inventory) -> Result<Digest, FetchError> {
     let bytes = inventory.whole().to_json().map_err(FetchError::Inventory)?;
     let digest = Digest::of(&bytes);
@@ -27,8 +27,7 @@ pub fn record(root: &Path, inventory: &Inventory) -> Result<Digest, FetchError> 
     Ok(digest)
 }
 
-/// The whole inventory with this digest, where a bundle that holds it was exported from here. A record that is not what
-/// its name says is as one that is not there.
+/// Returns the full inventory with this digest, if its bundle was exported from here. Ignores a record that does not match its digest.
 pub fn find(root: &Path, digest: &Digest) -> Result<Option<Inventory>, FetchError> {
     let path = place(root, digest);
     let bytes = match disk::read(&path, DocumentKind::Inventory) {

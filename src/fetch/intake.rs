@@ -1,4 +1,4 @@
-//! Bytes that arrive, written and hashed on a thread of their own while the next ones are under way.
+//! Writes and hashes incoming bytes on a separate thread while more are being received.
 
 use bytes::Bytes;
 use futures::{Stream, StreamExt};
@@ -8,29 +8,29 @@ use super::FetchError;
 use super::part::PartialFile;
 use crate::event::{Event, Events};
 
-/// Progress is told no more often than after as many bytes.
+/// Minimum number of bytes between progress reports.
 const TELL_EVERY: u64 = 256 << 10;
 
-/// Chunks between the network and the disk: they bound the memory that one download takes.
+/// Chunks buffered between the network and the disk. This bounds the memory per download.
 const CHUNKS: usize = 4;
 
 /// Why an intake ended before the stream did.
 pub(super) enum IntakeStop<E> {
     /// The stream broke.
     Source(E),
-    /// More bytes came than there may be.
+    /// The stream exceeded the size limit.
     TooLong,
     /// The part could not be written.
     Disk(FetchError),
 }
 
-/// An intake that ended before the stream did, and what had arrived; nothing if the writing thread was lost.
+/// An intake that ended early, with the partial file unless the writer thread was lost.
 pub(super) struct BrokenIntake<E> {
     pub part: Option<PartialFile>,
     pub why: IntakeStop<E>,
 }
 
-/// Appends a stream to a part that may become `limit` bytes long.
+/// Appends a stream to a partial file, up to a total of `limit` bytes.
 pub(super) async fn intake<E>(
     part: PartialFile,
     mut body: impl Stream<Item = Result<Bytes, E>> + Unpin,
@@ -62,7 +62,7 @@ pub(super) async fn intake<E>(
             untold = 0;
         }
         if sender.send(chunk).await.is_err() {
-            // The writer says why itself.
+            // The writer returns its own error.
             break;
         }
     }
@@ -89,7 +89,7 @@ fn append_all(mut part: PartialFile, mut chunks: mpsc::Receiver<Bytes>) -> (Part
     (part, Ok(()))
 }
 
-/// Runs what blocks on a thread of its own.
+/// Runs blocking work on a separate thread.
 pub(super) async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, FetchError> + Send + 'static,
 ) -> Result<T, FetchError> {

@@ -1,4 +1,4 @@
-//! What a cache holds, and what of it may go.
+//! Lists the content of a cache and selects what to prune.
 
 use std::fs;
 use std::io;
@@ -12,18 +12,18 @@ use super::validators::{WholeFileNote, note_path};
 use super::{Cache, FetchError, exports};
 use crate::digest::{Digest, Measured};
 
-/// What is in the directory of a cache. Reading it needs no lock; it may change meanwhile.
+/// A listing of a cache directory. It is read without a lock, so it may be out of date.
 #[derive(Clone, Debug, Default)]
 pub struct CacheListing {
-    /// Whole files, those used last first.
+    /// Complete files, most recently used first.
     pub files: Vec<CacheEntry>,
-    /// What has arrived of downloads that are not complete.
+    /// Incomplete downloads.
     pub parts: Vec<PartialDownload>,
     /// Digests of the inventories that were exported.
     pub exports: Vec<Digest>,
 }
 
-/// A whole file of the cache.
+/// A complete file in the cache.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CacheEntry {
     pub digest: Digest,
@@ -31,7 +31,7 @@ pub struct CacheEntry {
     pub size: u64,
     /// When an export last used it.
     pub used: SystemTime,
-    /// It is in a bundle that has the name of an output too, so forgetting it frees nothing.
+    /// The content is in a bundle that is hard-linked to an output, so evicting it frees no space.
     pub in_output: bool,
 }
 
@@ -39,23 +39,23 @@ pub struct CacheEntry {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartialDownload {
     pub path: PathBuf,
-    /// Bytes that have arrived.
+    /// Bytes received.
     pub size: u64,
-    /// When the last of them did.
+    /// When the last bytes were received.
     pub used: SystemTime,
 }
 
-/// What a cache may keep.
+/// Limits for pruning a cache.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct CacheLimits {
-    /// What was last used longer ago goes.
+    /// Remove files that have been unused for longer than this.
     pub older_than: Option<Duration>,
-    /// Bytes: what was used longest ago goes until no more than that is left.
+    /// Remove the least recently used files until at most this many bytes remain.
     pub max_size: Option<u64>,
 }
 
 impl CacheListing {
-    /// Looks into the directory of a cache. One that is not there holds nothing.
+    /// Lists a cache directory. A missing directory counts as empty.
     pub fn read(root: &Path) -> Result<Self, FetchError> {
         let mut stock = Self::default();
         for (path, metadata) in entries(&root.join("blobs/sha256"))? {
@@ -91,13 +91,13 @@ impl CacheListing {
         sizes.fold(0, u64::saturating_add)
     }
 
-    /// Bytes of the files that are in outputs too: they are free once the user has deleted those.
+    /// Returns the size of the files that are also in outputs. That space is freed once the user deletes the outputs.
     pub fn in_outputs(&self) -> u64 {
         self.files.iter().filter(|file| file.in_output).map(|file| file.size).fold(0, u64::saturating_add)
     }
 
-    /// What is to go so that the limits hold. Without any limit that is everything but the records of exports, which are
-    /// small and by which later exports know what a site has.
+    /// Returns what to remove to meet the limits. Without limits, that is everything except the export records, which are small and tell
+    /// later exports what a site has.
     pub fn beyond(&self, limits: &CacheLimits, now: SystemTime) -> Self {
         if limits.older_than.is_none() && limits.max_size.is_none() {
             return Self { exports: Vec::new(), ..self.clone() };
@@ -107,7 +107,7 @@ impl CacheListing {
         };
         let mut left = limits.max_size.unwrap_or(u64::MAX);
         let mut gone = Self::default();
-        // The files come newest first: what no longer fits was used longest ago.
+        // Files are sorted newest first, so the least recently used ones exceed the limit.
         for file in &self.files {
             match left.checked_sub(file.size).filter(|_| !old(file.used)) {
                 Some(rest) => left = rest,
@@ -128,7 +128,7 @@ impl CacheListing {
 }
 
 impl Cache {
-    /// Removes these files and parts. The cache is open, so no export uses them meanwhile.
+    /// Removes these files and partial downloads. The open cache is locked, so no export can be using them.
     pub fn remove(&self, gone: &CacheListing) -> Result<(), FetchError> {
         gone.files.iter().try_for_each(|file| self.evict(&file.digest))?;
         for part in &gone.parts {
@@ -143,14 +143,14 @@ impl Cache {
     }
 }
 
-/// The files of a directory; none where there is no directory.
+/// Lists the files in a directory. Empty if the directory does not exist.
 pub(super) fn entries(folder: &Path) -> Result<Vec<(PathBuf, fs::Metadata)>, FetchError> {
     let listing = match fs::read_dir(folder) {
         Ok(listing) => listing,
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
         Err(error) => return Err(FetchError::disk(folder, "cannot be read")(error)),
     };
-    // An entry that vanishes meanwhile was removed by the export that is at work.
+    // Skip entries that a running export removes in the meantime.
     let files = listing.flatten().filter_map(|entry| Some((entry.path(), entry.metadata().ok()?)));
     Ok(files.filter(|(_, metadata)| metadata.is_file()).collect())
 }

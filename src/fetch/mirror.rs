@@ -12,7 +12,7 @@ use std::str::FromStr;
 
 use reqwest::Url;
 
-/// The mirrors that are in force. No rules: everything is asked for where it was published.
+/// The active mirror rules. Without rules, everything is fetched from its original location.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MirrorRules {
     rules: Vec<MirrorRule>,
@@ -23,12 +23,12 @@ pub struct MirrorRules {
 struct MirrorRule {
     /// A host, with or without a path. Empty for `*`.
     prefix: String,
-    /// Without a slash at its end.
+    /// Without a trailing slash.
     base: String,
     url: Url,
 }
 
-/// Where an image is to be asked for instead.
+/// The mirror location of an image.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ImageMirror {
     /// `host` or `host:port` of the registry.
@@ -39,7 +39,7 @@ pub struct ImageMirror {
     pub repository: String,
 }
 
-/// A mirror rule that cannot be understood.
+/// An invalid mirror rule.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("\"{rule}\" is not a mirror rule: {reason}. Write HOST=URL, or *=URL for every host")]
 pub struct MirrorError {
@@ -48,7 +48,7 @@ pub struct MirrorError {
 }
 
 impl MirrorRules {
-    /// Reads rules from texts that each hold one or more of them, apart by spaces or commas.
+    /// Parses rules. Each text has one or more, separated by spaces or commas.
     pub fn parse<'a>(texts: impl IntoIterator<Item = &'a str>) -> Result<Self, MirrorError> {
         let mut rules: Vec<MirrorRule> = Vec::new();
         for text in texts {
@@ -68,29 +68,27 @@ impl MirrorRules {
         Ok(Self { rules, zone: Vec::new() })
     }
 
-    /// Whether there is no rule at all.
     pub fn is_empty(&self) -> bool {
         self.rules.is_empty()
     }
 
-    /// These rules, and those of a zone for what none of them covers.
+    /// Adds a zone's rules as a fallback for anything that these rules do not cover.
     pub fn over(self, zone: Self) -> Self {
         Self { zone: zone.rules, ..self }
     }
 
-    /// Whether a rule of the user's own covers this URL.
+    /// Whether one of the user's own rules covers this URL.
     pub fn is_users_choice(&self, url: &str) -> bool {
         url.split_once("://").is_some_and(|(_, name)| longest(&self.rules, name).is_some())
     }
 
-    /// The rule for `host/path`, and what follows its prefix there. `None` also where the host is that rule's mirror.
+    /// Returns the rule for `host/path` and the rest after its prefix. `None` if no rule matches or the host is that rule's mirror.
     fn rule<'a>(&self, name: &'a str) -> Option<(&MirrorRule, &'a str)> {
         let found = longest(&self.rules, name).or_else(|| longest(&self.zone, name));
         found.filter(|(rule, _)| rule.prefix.contains('/') || name.split('/').next() != Some(&rule.authority()))
     }
 
-    /// Where a file is to be asked for: the mirror's address for this URL, or the URL itself where no rule fits or
-    /// where it is on the mirror already.
+    /// Returns the mirror URL for a file, or the URL unchanged if no rule matches or it already points to the mirror.
     pub fn file(&self, url: &str) -> String {
         let name = url.strip_prefix("https://").or_else(|| url.strip_prefix("http://"));
         match name.and_then(|name| self.rule(name)) {
@@ -100,11 +98,11 @@ impl MirrorRules {
         }
     }
 
-    /// Where an image is to be asked for, or `None` where no rule fits or where the host is the mirror itself.
+    /// Returns the mirror for an image, or `None` if no rule matches or the host is the mirror itself.
     pub fn image(&self, host: &str, repository: &str) -> Option<ImageMirror> {
         let name = format!("{host}/{repository}");
         let (rule, rest) = self.rule(&name)?;
-        // A port in the original host would end the repository's name.
+        // The colon of a port in the original host would end the repository name.
         let repository = format!("{}/{rest}", rule.url.path().trim_matches('/')).trim_matches('/').replace(':', "-");
         Some(ImageMirror { host: rule.authority(), plain_http: rule.url.scheme() == "http", repository })
     }
@@ -133,7 +131,7 @@ impl FromStr for MirrorRule {
     type Err = MirrorError;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
-        // A rule may hold a password by mistake, so only what stands before the URL is ever repeated.
+        // A rule may contain a password by mistake, so show only the part before the URL.
         let shown = text.split_once('=').map_or(text, |(host, _)| host).to_string();
         let refuse = |reason: &str| MirrorError { rule: shown.clone(), reason: reason.into() };
         let (host, base) = text.split_once('=').ok_or_else(|| refuse("it has no \"=\""))?;

@@ -1,4 +1,4 @@
-//! What has arrived of a download, hashed as it arrives.
+//! Partial downloads, hashed as they arrive.
 
 use std::fs::{self, File};
 use std::io::{self, Read, Seek, SeekFrom, Write};
@@ -15,31 +15,30 @@ use crate::bundle::compressed_blob::{BlobCompressor, CompressedBlob};
 use crate::digest::Hasher;
 use crate::disk::{self, DocumentKind, FileAccess};
 
-/// After as many bytes a part whose digest nobody knows beforehand is synced to disk. What was not synced may be torn by a
-/// loss of power, and nothing would show it.
+/// Bytes between syncs of a partial file with no expected digest. A power loss could corrupt unsynced data without being detected.
 ///
-/// Syncing one file makes a journaling file system write what others brought too, so it is done seldom.
+/// On a journaling file system, syncing one file also writes other files' data, so syncs are rare.
 const SYNC_EVERY: u64 = if cfg!(test) { 2 << 20 } else { 64 << 20 };
 
-/// How much of a part in a bundle arrives between two notes of it.
+/// Bytes between updates of the progress note, for a download into a bundle.
 const NOTE_EVERY: u64 = 1 << 20;
 
-/// Held while a bundle is written to. The kernel lets one thread at a time write to a file, and the others would spin.
+/// Held while writing to a bundle. The kernel allows one writer per file at a time, and other threads would spin.
 static WRITING: Mutex<()> = Mutex::new(());
 
-/// How much has arrived of a part that is in a bundle of the cache.
+/// The progress of a download into a bundle in the cache.
 pub(super) struct PartNote {
     pub place: BundlePlace,
     pub arrived: u64,
 }
 
 impl PartNote {
-    /// The first number has a fixed width, so that it can be written again in its place.
+    /// The first number has a fixed width, so that it can be overwritten in place.
     fn text(&self) -> String {
         format!("{:020} {} {}\n", self.arrived, self.place.offset, self.place.bundle)
     }
 
-    /// What this file says, if it is such a note.
+    /// Parses the file, if it is such a note.
     pub fn read(path: &Path) -> Option<Self> {
         let text =
             disk::read_text(path, DocumentKind::Note).ok().filter(|_| path.extension() == Some("place".as_ref()))?;
@@ -48,16 +47,16 @@ impl PartNote {
         Some(Self { place: BundlePlace::read(bundle, offset)?, arrived })
     }
 
-    /// All that the cache at `root` has.
+    /// Returns all progress notes in the cache at `root`.
     pub fn all(root: &Path) -> Result<Vec<Self>, FetchError> {
         Ok(entries(&root.join("parts"))?.into_iter().filter_map(|(path, _)| Self::read(&path)).collect())
     }
 }
 
-/// A part that is in a bundle.
+/// A download that is written into a bundle.
 struct PartInBundle {
     place: BundlePlace,
-    /// The file of its note, and what that says.
+    /// The progress note file, and the count that it records.
     note: File,
     noted: u64,
 }
@@ -69,18 +68,18 @@ impl PartInBundle {
     }
 }
 
-/// A file that grows. Its operations block.
+/// A file that is being downloaded. Its operations block.
 pub struct PartialFile {
     path: PathBuf,
     file: File,
     /// Has seen all bytes of the file.
     hasher: Hasher,
-    /// The whole will be compared with a digest known beforehand, which shows what a loss of power tore.
+    /// The complete file will be checked against a known digest, which detects corruption from a power loss.
     checked_later: bool,
     unsynced: u64,
-    /// Where the file is one of frames.
+    /// Set if the file stores compressed frames.
     compressor: Option<(ArchiveFormat, BlobCompressor)>,
-    /// Where the file is a bundle. Then `path` is that of the part's note.
+    /// Set if the file is a bundle. Then `path` is the path of the progress note.
     in_bundle: Option<PartInBundle>,
 }
 
@@ -106,16 +105,16 @@ impl PartialFile {
         Ok(part)
     }
 
-    /// A part at this place of a bundle; `path` is that of its note.
+    /// Opens a download at this location in a bundle. `path` is the path of its progress note.
     pub(super) fn open_in_bundle(
         path: PathBuf,
         bundle: &Path,
         place: BundlePlace,
         checked_later: bool,
     ) -> Result<Self, FetchError> {
-        // Refuses one with another name: that is a file of the user's.
+        // Rejects a bundle with another hard link, because that is the user's file.
         let mut file = disk::open_own(bundle).map_err(FetchError::disk(bundle, "cannot be opened"))?;
-        // Nothing here is synced, as that would write the whole bundle through.
+        // Nothing is synced here, because that would flush the whole bundle.
         let whole = checked_later || is_of_this_boot(&path);
         let arrived = PartNote::read(&path).filter(|note| whole && note.place == place).map_or(0, |note| note.arrived);
         let noted = |error| FetchError::disk(&path, "cannot be written")(error);
@@ -133,7 +132,7 @@ impl PartialFile {
         Ok(part)
     }
 
-    /// Bytes that have arrived.
+    /// Returns the number of bytes received.
     pub fn len(&self) -> u64 {
         self.hasher.size()
     }
@@ -143,7 +142,6 @@ impl PartialFile {
         self.len() == 0
     }
 
-    /// Adds bytes at the end.
     pub fn append(&mut self, bytes: &[u8]) -> Result<(), FetchError> {
         let mut file = &self.file;
         let written = match (&mut self.compressor, &self.in_bundle) {
@@ -171,7 +169,7 @@ impl PartialFile {
         Ok(())
     }
 
-    /// Throws away what has arrived.
+    /// Discards the received bytes.
     pub fn restart(&mut self) -> Result<(), FetchError> {
         let begun = match &mut self.in_bundle {
             None => self.file.set_len(0).and_then(|()| self.file.seek(SeekFrom::Start(0))),
@@ -198,13 +196,13 @@ impl PartialFile {
             None => self.file.metadata().map_err(written)?.len(),
             Some(_) => self.hasher.size(),
         };
-        // Best effort: the next part of this name would overwrite it.
+        // Best effort: the next download with this name would overwrite it.
         let _ = fs::remove_file(boot_path(&self.path));
         let place = self.in_bundle.map(|part| part.place);
         Ok((self.path, WholeFileNote { measured: self.hasher.finish(), form, length, place }))
     }
 
-    /// Frames that are whole are kept; the rest is fetched again.
+    /// Keeps the complete frames. The rest is fetched again.
     fn unpack_what_is_there(&mut self, format: ArchiveFormat) -> io::Result<()> {
         let mut compressed = CompressedBlob::of(self.file.try_clone()?, format)?;
         let mut kept = 0;
@@ -219,7 +217,7 @@ impl PartialFile {
         Ok(())
     }
 
-    /// The first `length` bytes from here on have arrived.
+    /// Hashes the `length` bytes already received, from the current position.
     fn hash_what_is_there(&mut self, length: u64) -> Result<(), FetchError> {
         let mut buffer = vec![0; (1 << 20).min(length) as usize];
         let mut there = (&self.file).take(length);
@@ -233,8 +231,8 @@ impl PartialFile {
     }
 }
 
-/// A process that was killed leaves all that it wrote to the kernel; what may be torn was lost with its power. So the
-/// kernel's name for its own life is kept beside a part that nothing else would prove.
+/// Returns the path of the file with the kernel's boot ID, kept next to a download that has no expected digest. Data survives a killed
+/// process, but not always a power loss.
 fn boot_path(part: &Path) -> PathBuf {
     part.with_added_extension("boot")
 }
@@ -250,7 +248,7 @@ fn is_of_this_boot(part: &Path) -> bool {
     noted.is_some() && noted == this_boot()
 }
 
-/// Where it cannot be noted, a later run gives up more than it must.
+/// If this fails, a later run only discards more than necessary.
 fn note_this_boot(part: &Path) {
     if let Some(boot) = this_boot().filter(|_| !is_of_this_boot(part)) {
         let _ = disk::replace(&boot_path(part), boot.as_bytes(), FileAccess::Readable);
@@ -274,7 +272,7 @@ mod tests {
 
     const ARRIVED: u64 = 3 * SYNC_EVERY;
 
-    /// A part of which so many bytes had arrived when `kk` was killed.
+    /// Creates the partial download that a killed `kk` would leave.
     fn broken_off(folder: &Path, checked_later: bool) -> PathBuf {
         let path = folder.join("part");
         let mut part = PartialFile::open(path.clone(), checked_later, StoredFormat::Plain).unwrap();
@@ -296,7 +294,7 @@ mod tests {
         fs::write(boot_path(&path), "00000000-0000-0000-0000-000000000000\n").unwrap();
         let kept = ARRIVED - 2 * SYNC_EVERY;
         assert_eq!(PartialFile::open(path.clone(), false, StoredFormat::Plain).unwrap().len(), kept);
-        // The rest is of this boot, so a kill from here on costs nothing.
+        // The remaining bytes now count as written in this boot, so another kill loses nothing.
         assert_eq!(PartialFile::open(path.clone(), false, StoredFormat::Plain).unwrap().len(), kept);
         fs::remove_file(boot_path(&path)).unwrap();
         assert_eq!(PartialFile::open(path, false, StoredFormat::Plain).unwrap().len(), kept - kept.min(2 * SYNC_EVERY));

@@ -1,4 +1,4 @@
-//! What is known about an address from earlier downloads.
+//! Information about a URL from earlier downloads.
 
 use std::path::Path;
 
@@ -10,19 +10,19 @@ use super::cache::write_whole;
 use crate::digest::Digest;
 use crate::disk::{self, DocumentKind};
 
-/// Validators of the bytes last seen at an address (RFC 9110, section 8.8), and the digest of the last whole download.
+/// The validators last seen for a URL (RFC 9110, section 8.8), and the digest of the last complete download.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct DownloadRecord {
     pub url: String,
     pub etag: Option<String>,
     pub last_modified: Option<String>,
-    /// Absent while the download is under way.
+    /// `None` while the download is in progress.
     pub sha256: Option<Digest>,
 }
 
 impl DownloadRecord {
-    /// A record that cannot be read is one that is not there.
+    /// Treats an unreadable record as missing.
     pub fn read(path: &Path, url: &str) -> Self {
         let known =
             disk::read(path, DocumentKind::Note).ok().and_then(|bytes| serde_json::from_slice::<Self>(&bytes).ok());
@@ -38,13 +38,13 @@ impl DownloadRecord {
         Self { url: url.to_owned(), etag: text(ETAG), last_modified: text(LAST_MODIFIED), sha256: None }
     }
 
-    /// What makes a range request safe: the server sends the whole again if its bytes are others by now. A weak
-    /// entity tag does not (RFC 9110, section 13.1.5).
+    /// Returns the `If-Range` value, which makes the server send the whole file if it has changed. A weak entity tag cannot be used (RFC
+    /// 9110, section 13.1.5).
     pub fn if_range(&self) -> Option<&str> {
         self.etag.as_deref().filter(|etag| !etag.starts_with("W/")).or(self.last_modified.as_deref())
     }
 
-    /// What asks for the bytes only if they are others by now.
+    /// Returns the conditional header that requests the file only if it has changed.
     pub fn if_changed(&self) -> Option<(HeaderName, &str)> {
         match (&self.etag, &self.last_modified) {
             (Some(etag), _) => Some((IF_NONE_MATCH, etag)),

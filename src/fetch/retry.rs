@@ -1,4 +1,4 @@
-//! When to try again, and how long to wait.
+//! The retry policy for downloads.
 
 use std::time::Duration;
 
@@ -14,12 +14,12 @@ use crate::retry;
 pub struct Retry {
     /// Consecutive attempts without progress.
     pub tries: u32,
-    /// Wait before the second try; doubled with each further one.
+    /// Delay before the second attempt. It doubles for each further attempt.
     pub first_wait: Duration,
-    /// How long a connection may take, an answer to begin, and the next `least` bytes of it.
+    /// Timeout for connecting, for the start of the response, and for each further `least` bytes.
     pub silence: Duration,
-    /// Bytes that must come in `silence`: a server that is slower is given up, as one that broke off. Fewer are no progress
-    /// either, so that one byte for each connection does not go on for ever.
+    /// Minimum number of bytes per `silence`. A slower server counts as a broken connection. Fewer bytes do not count as progress either,
+    /// so that one byte per connection cannot continue forever.
     pub least: u64,
 }
 
@@ -34,26 +34,26 @@ impl Default for Retry {
     }
 }
 
-/// A try that failed.
+/// A failed attempt.
 pub(super) struct FailedTry {
     pub error: FetchError,
-    /// It may work another time.
+    /// A retry may succeed.
     pub again: bool,
-    /// The pause that the server asked for.
+    /// The delay that the server requested.
     pub wait: Option<Duration>,
     /// Enough bytes arrived to reset the count of attempts.
     pub progressed: bool,
 }
 
 impl FailedTry {
-    /// It may work another time.
+    /// Returns a failure that can be retried.
     pub fn passing(error: FetchError) -> Self {
         Self { again: true, ..Self::from(error) }
     }
 }
 
 impl From<FetchError> for FailedTry {
-    /// It will not work another time.
+    /// Returns a failure that is not retried.
     fn from(error: FetchError) -> Self {
         Self { error, again: false, wait: None, progressed: false }
     }
@@ -80,7 +80,7 @@ impl Retry {
     }
 }
 
-/// What an answer that is not a success means.
+/// Converts an unsuccessful response to a failed attempt.
 pub(super) fn refused(url: &str, status: StatusCode, headers: &HeaderMap) -> FailedTry {
     let miss = FailedTry::from(FetchError::Status { url: url.to_owned(), status: status.as_u16() });
     match status.as_u16() {

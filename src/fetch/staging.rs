@@ -23,18 +23,18 @@ use crate::digest::Digest;
 use crate::disk::{self, DocumentKind, FileAccess};
 use crate::event::{Event, Events};
 
-/// Holes are made in whole blocks of a file system, and seldom.
+/// Holes are punched in units of this size, so that they cover whole file system blocks and are infrequent.
 const HOLE: u64 = 1 << 20;
 
-/// How the file is called in which a bundle grows.
+/// The suffix of the bundle file while it is being written.
 const PART: &str = ".part";
 
-/// The directory of the staging of an output.
+/// Returns the staging directory for an output.
 pub fn folder(output: &Path) -> PathBuf {
     beside(output, ".part.d")
 }
 
-/// Opens the staging of an output. What an earlier run had begun to pack is put back first.
+/// Opens the staging cache for an output. First recovers the content that an earlier run had started to pack.
 pub async fn open(output: &Path, format: ArchiveFormat, events: &Events) -> Result<Cache, FetchError> {
     let folder = folder(output);
     disk::own_folder(&folder, FileAccess::Readable).map_err(FetchError::disk(&folder, "cannot be created"))?;
@@ -43,9 +43,9 @@ pub async fn open(output: &Path, format: ArchiveFormat, events: &Events) -> Resu
     Ok(cache)
 }
 
-/// Notes that this inventory is going to be written, and that what is written will be given up here.
+/// Records that this inventory is about to be written, and that staged content will be freed once it is written.
 pub fn begin(cache: &Cache, output: &Path, inventory: &[u8], signature: Option<&[u8]>) -> Result<(), FetchError> {
-    // What another export left there is no part of this one.
+    // A partial file from another export does not belong to this one.
     let part = beside(output, PART);
     disk::clear(&part).map_err(FetchError::disk(&part, "cannot be replaced"))?;
     let place = signature_place(cache);
@@ -56,8 +56,7 @@ pub fn begin(cache: &Cache, output: &Path, inventory: &[u8], signature: Option<&
     write_whole(&marker(cache), inventory)
 }
 
-/// Gives up the room of the first `count` bytes of a file, of which `before` were given up already. Gives the bytes that
-/// are given up now.
+/// Frees the disk space of the first `count` bytes of a file, of which `before` were already freed. Returns the total freed so far.
 pub fn give_up(cached: &Cached, before: u64, count: u64) -> u64 {
     let count = count / HOLE * HOLE;
     if count <= before {
@@ -65,18 +64,18 @@ pub fn give_up(cached: &Cached, before: u64, count: u64) -> u64 {
     }
     let flags = FallocateFlags::PUNCH_HOLE | FallocateFlags::KEEP_SIZE;
     let file = disk::open_own(&cached.path);
-    // A file system without holes keeps the file until it is given up as a whole.
+    // Without support for holes, the space stays in use until the whole file is deleted.
     let _ = file.and_then(|file| fallocate(&file, flags, before, count - before).map_err(io::Error::from));
     count
 }
 
-/// Gives up a file as a whole. What is noted of it stays.
+/// Deletes a staged file, but keeps its note.
 pub fn give_up_all(cached: &Cached) {
-    // It takes room until the staging is removed.
+    // If this fails, the space is freed when the staging directory is removed.
     let _ = fs::remove_file(&cached.path);
 }
 
-/// Removes the staging of an output.
+/// Removes the staging directory of an output.
 pub fn remove(output: &Path) -> Result<(), FetchError> {
     let folder = folder(output);
     match fs::remove_dir_all(&folder) {
@@ -101,7 +100,7 @@ fn signature_place(cache: &Cache) -> PathBuf {
     cache.root().join("packing.sig")
 }
 
-/// Takes back what a bundle that was begun has.
+/// Moves the content of a partial bundle back into the staging cache.
 pub fn put_back(cache: &Cache, output: &Path, format: ArchiveFormat, events: &Events) -> Result<(), FetchError> {
     let part = &beside(output, PART);
     let marker = marker(cache);
@@ -116,7 +115,7 @@ pub fn put_back(cache: &Cache, output: &Path, format: ArchiveFormat, events: &Ev
         events.emit(Event::Note { message });
         let put = &mut |digest: &Digest, stored: bool, offset: u64, bytes: &[u8]| {
             let plain = cache.note(digest).map(|note| note.form == StoredFormat::Plain);
-            // What the frames were not made for was not given up.
+            // Content that was staged in another format was never freed.
             if plain != Some(stored) {
                 return Ok(());
             }
@@ -126,7 +125,7 @@ pub fn put_back(cache: &Cache, output: &Path, format: ArchiveFormat, events: &Ev
         match salvage(&file, format, &inventory, signature.as_deref(), &mut |member, stored, offset, bytes| {
             put(&member.sha256, stored, offset, bytes)
         }) {
-            // What cannot be read back is fetched again.
+            // Content that cannot be recovered is fetched again.
             Err(error) if error.kind() == io::ErrorKind::InvalidData => {}
             other => other.map_err(FetchError::disk(part, "cannot be parsed"))?,
         }

@@ -1,4 +1,4 @@
-//! What the cache notes beside each of its files.
+//! The note that the cache keeps next to each file.
 
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
@@ -10,29 +10,29 @@ use crate::bundle::ArchiveFormat;
 use crate::digest::{Blake3, Digest, Measured};
 use crate::disk::{self, DocumentKind};
 
-/// How a content is in its file.
+/// The format in which content is stored.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum StoredFormat {
-    /// As it is.
+    /// Unchanged.
     #[default]
     Plain,
     /// In the frames that it will have in a bundle of this format; see [`crate::bundle::compressed_blob`].
     Compressed(ArchiveFormat),
 }
 
-/// What is known of a whole file: a line with BLAKE3 digest and size; for frames the format and the file's length, and of what
-/// is in a bundle its first byte and the bundle's name.
+/// The note of a complete file: one line with the BLAKE3 digest and size. For frames it adds the format and file length. For content in a
+/// bundle it adds the offset and bundle name.
 pub(super) struct WholeFileNote {
     pub measured: Measured,
     pub form: StoredFormat,
     /// Bytes of the file.
     pub length: u64,
-    /// `None` for what has a file of its own.
+    /// `None` if the content has its own file.
     pub place: Option<BundlePlace>,
 }
 
 impl WholeFileNote {
-    /// As it stands in the file of [`note_path`].
+    /// Returns the text for the file at [`note_path`].
     pub(super) fn text(&self) -> String {
         let Measured { blake3, size, .. } = &self.measured;
         match (&self.place, self.form) {
@@ -42,7 +42,7 @@ impl WholeFileNote {
         }
     }
 
-    /// The note of the file of this digest, if it is one.
+    /// Parses the note of the file with this digest.
     pub(super) fn read(text: &str, digest: &Digest) -> Option<Self> {
         let mut words = text.split_whitespace();
         let (blake3, size) = (words.next()?, words.next()?.parse().ok()?);
@@ -60,13 +60,13 @@ impl WholeFileNote {
         plausible.then_some(Self { measured, form, length, place })
     }
 
-    /// What the cache at `root` has in bundles, with the time of its last use.
+    /// Returns the notes of all content in bundles of the cache at `root`, each with its time of last use.
     pub(super) fn in_bundles(root: &Path) -> Result<Vec<(Self, SystemTime)>, FetchError> {
         let mut found = Vec::new();
         for (path, metadata) in entries(&root.join("blobs/sha256"))? {
             let name = path.file_stem().and_then(|name| name.to_str()).unwrap_or_default();
             let Ok(digest) = Digest::from_hex(name) else { continue };
-            // What has a file of its own needs no look at its note.
+            // Skip content that has its own file, without reading its note.
             if path.extension().is_none() || path.with_extension("").exists() {
                 continue;
             }
@@ -78,7 +78,7 @@ impl WholeFileNote {
     }
 }
 
-/// Where the note of a file lies.
+/// Returns the path of a file's note.
 pub(super) fn note_path(blob: &Path) -> PathBuf {
     blob.with_extension("b3")
 }

@@ -1,4 +1,4 @@
-//! Reading what the user wrote, and refusing early what cannot be acted upon.
+//! Reads the user's files, and rejects unsupported input early.
 
 pub mod registry_tls;
 
@@ -13,12 +13,12 @@ use crate::quantity;
 use crate::site::Site;
 use crate::yaml::{self, LoadError};
 
-/// Loads a cluster file; all its errors come at once.
+/// Loads a cluster file and reports all its errors together.
 pub fn cluster(path: &Path) -> Result<Cluster, JobError> {
     cluster::load(path).map_err(faulty)
 }
 
-/// Loads the cluster file of a command that installs. A cluster without a site is a new one, and held to more.
+/// Loads the cluster file for a command that installs. A cluster without a site is new, and gets stricter checks.
 pub fn cluster_to_install(path: &Path) -> Result<Cluster, JobError> {
     let cluster = cluster(path)?;
     if Site::if_there(&cluster)?.is_none() {
@@ -29,7 +29,7 @@ pub fn cluster_to_install(path: &Path) -> Result<Cluster, JobError> {
     Ok(cluster)
 }
 
-/// The cluster of a file that is not written yet: its text, and the place where it would be.
+/// Loads a cluster from the text of a file that is not yet written to `path`.
 pub fn drafted(path: &Path, text: &str) -> Result<Cluster, JobError> {
     let refuse = |diagnostics| faulty(LoadError::Faulty { path: path.to_owned(), diagnostics });
     let source = yaml::parse(&path.display().to_string(), text.as_bytes()).map_err(refuse)?;
@@ -45,13 +45,13 @@ pub fn cluster_with_lines(path: &Path, host: &str) -> Result<(Cluster, Vec<Strin
     Ok((cluster::resolve(file, path), lines))
 }
 
-/// Where an output is written that the user names: a link is followed. What is no plain file is refused (a directory, a FIFO, a
-/// device), and a place where nothing can be written.
+/// Resolves an output path, following symlinks. Rejects an unwritable location and anything but a regular file, such as a directory, FIFO
+/// or device.
 pub fn look_at_output(path: &Path) -> Result<disk::OutputFile, JobError> {
     disk::find_output(path).map_err(|error| JobError::new(Kind::Usage, error.to_string()))
 }
 
-/// Where an output is written that the user names. Refuses to replace a file unless the user has agreed to that.
+/// Resolves an output path. Refuses to replace an existing file unless `overwrite` is set.
 pub fn refuse_output(path: &Path, overwrite: bool) -> Result<PathBuf, JobError> {
     let output = look_at_output(path)?;
     match output.is_there && !overwrite {
@@ -61,10 +61,10 @@ pub fn refuse_output(path: &Path, overwrite: bool) -> Result<PathBuf, JobError> 
     }
 }
 
-/// Refuses an output for which there is no room. `what` begins the sentence: "the bundle has".
+/// Fails if there is not enough disk space for an output. `what` starts the message: "the bundle has".
 pub fn refuse_full(path: &Path, what: &str, size: u64, hint: &str) -> Result<(), JobError> {
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    // Where it cannot be told, the disk tells itself.
+    // If the free space is unknown, a full disk shows up as a write error.
     let Ok(free) = fs4::available_space(folder) else { return Ok(()) };
     if free >= size {
         return Ok(());
@@ -73,14 +73,14 @@ pub fn refuse_full(path: &Path, what: &str, size: u64, hint: &str) -> Result<(),
     Err(JobError::new(Kind::Internal, format!("{what} {size}, and {} has {free} left", folder.display())).hint(hint))
 }
 
-/// Writes a file that the user names, whole or not at all.
+/// Writes a user-named file atomically.
 pub fn write_whole(path: &Path, bytes: &[u8], access: FileAccess) -> Result<(), JobError> {
     let path = look_at_output(path)?.path;
     disk::replace_synced(&path, bytes, access)
         .map_err(|source| JobError::internal(format!("{} cannot be written", path.display()), source))
 }
 
-/// Every error of a file, one a line.
+/// Converts a load error, with one line for each error in the file.
 pub fn faulty(error: LoadError) -> JobError {
     match error {
         LoadError::Faulty { path, diagnostics } => {
@@ -95,17 +95,17 @@ pub fn faulty(error: LoadError) -> JobError {
     }
 }
 
-/// What a cluster file asks for that `create cluster` does not do yet, with the place in the file.
+/// Lists the settings in a cluster file that `create cluster` does not support yet, with their paths.
 pub fn unsupported(cluster: &Cluster) -> Vec<String> {
     concerns::unsupported(cluster).iter().map(ToString::to_string).collect()
 }
 
-/// Refuses a cluster file that asks for what `create cluster` does not do yet, with a sentence for each.
+/// Rejects a cluster file that has settings that `create cluster` does not support yet, with a message for each.
 pub fn refuse_unsupported(cluster: &Cluster) -> Result<(), JobError> {
     refuse(&cluster.path, unsupported(cluster))
 }
 
-/// The refusal of a cluster file for these sentences, where there are any.
+/// Rejects a cluster file with these messages, unless the list is empty.
 pub fn refuse(path: &Path, unsupported: Vec<String>) -> Result<(), JobError> {
     if unsupported.is_empty() {
         return Ok(());
@@ -114,7 +114,7 @@ pub fn refuse(path: &Path, unsupported: Vec<String>) -> Result<(), JobError> {
     Err(JobError::new(Kind::File, message).details(unsupported))
 }
 
-/// The cluster file's Kubernetes version, or the only one that the bundle holds.
+/// Uses the cluster file's Kubernetes version, or else the only one in the bundle.
 pub fn settle_version(cluster: &mut Cluster, inventory: &Inventory) -> Result<(), JobError> {
     if !cluster.spec.kubernetes.version.is_empty() {
         return Ok(());

@@ -7,10 +7,7 @@ use crate::cluster::RegistryAuth;
 use crate::disk::{self, DocumentKind};
 use crate::image::tls::{Identity, RegistryTls};
 
-/// Reads `caFile`, `certFile`, `keyFile` and the files of `certsPath`; paths are relative to `folder`.
-///
-/// # Errors
-/// A sentence that names the file.
+/// Reads `caFile`, `certFile`, `keyFile` and the files in `certsPath`, relative to `folder`. Fails with a message that names the file.
 pub fn read(auth: &RegistryAuth, folder: &Path) -> Result<RegistryTls, String> {
     let mut ca_pem = String::new();
     if !auth.ca_file.is_empty() {
@@ -21,7 +18,7 @@ pub fn read(auth: &RegistryAuth, folder: &Path) -> Result<RegistryTls, String> {
         file => Some((folder.join(file), folder.join(&auth.key_file))),
     };
     if !auth.certs_path.is_empty() {
-        // As Docker has it in certs.d: every .crt is a CA, and a .cert with the .key of the same name is the client's own.
+        // As in Docker's certs.d: every .crt is a CA, and a .cert with a .key of the same name is the client certificate.
         let path = folder.join(&auth.certs_path);
         let entries = fs::read_dir(&path).map_err(|error| format!("{} cannot be read: {error}", path.display()))?;
         let mut files: Vec<PathBuf> = entries.filter_map(Result::ok).map(|entry| entry.path()).collect();

@@ -1,4 +1,4 @@
-//! What a question or an advisory says about one package, image or file, and whether an item of a release is meant.
+//! Claims from a query or an advisory about one package, image or file, and how they match the items of a release.
 
 use std::str::FromStr;
 
@@ -30,7 +30,7 @@ pub enum Status {
 /// What a claim is about, in any version.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Subject {
-    /// Anything of this name: `openssl`, `kubeadm`, `org.apache.logging.log4j:log4j-core`, `library/nginx`.
+    /// Anything with this name: `openssl`, `kubeadm`, `org.apache.logging.log4j:log4j-core`, `library/nginx`.
     Named(String),
     /// A language package, by the parts of its package URL.
     Package { kind: String, namespace: String, name: String },
@@ -46,9 +46,9 @@ pub enum Subject {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Relation {
     Same,
-    /// The subject is a path inside the item's Go module: one of its packages, or a module of its own.
+    /// The subject is a path inside the item's Go module: one of its packages, or a nested module.
     Inside,
-    /// The same package, and the item's distribution or release is not known well enough.
+    /// The same package, but too little is known about the item's distribution or release.
     MaybeSameSystem,
     /// The same package in another distribution or release.
     OtherSystem,
@@ -73,7 +73,7 @@ impl Claim {
         let (name, versions) = match (text.rsplit_once('@'), text.rsplit_once(':')) {
             // An @ at the start belongs to an npm scope.
             (Some((name, versions)), _) if !name.is_empty() => (name, VersionRange::parse(versions)?),
-            // After the group of a Maven package comes a letter.
+            // Expect a version after the colon: a Maven group is followed by a letter.
             (_, Some((name, tag))) if is_version(tag) => (name, VersionRange::parse(tag)?),
             _ => (text, VersionRange::all()),
         };
@@ -154,7 +154,7 @@ impl Subject {
         }
     }
 
-    /// Returns index keys. An item that it relates to has one of them in [`Item::keys`].
+    /// Returns the index keys. Any related item has one of them in [`Item::keys`].
     pub fn keys(&self) -> Vec<String> {
         match self {
             Self::Content(_) => Vec::new(),
@@ -162,7 +162,7 @@ impl Subject {
                 let standard = (!namespace.contains('.')).then_some("stdlib");
                 namespace.split_terminator('/').chain([name.as_str()]).chain(standard).map(key).collect()
             }
-            // The part after a colon is an artifact or a tag.
+            // The part after a colon is a Maven artifact or an image tag.
             _ => self.name().rsplit('/').next().unwrap_or_default().split(':').map(key).collect(),
         }
     }
@@ -231,7 +231,7 @@ fn is_called(item: &Item, wanted: &str) -> bool {
     }
 }
 
-/// Whether a path ends with these whole parts.
+/// Whether a path ends with these whole segments.
 fn ends_with_path(path: &str, end: &str) -> bool {
     let mut parts = path.rsplit('/');
     end.rsplit('/').all(|wanted| parts.next().is_some_and(|part| same(part, wanted)))
@@ -256,7 +256,7 @@ fn same(one: &str, other: &str) -> bool {
         && others.next().is_none()
 }
 
-/// Returns the normal form of the last part of a name.
+/// Normalizes the last segment of a name.
 pub(super) fn key(name: &str) -> String {
     words(name.rsplit(['/', ':']).next().unwrap_or_default()).collect::<Vec<_>>().join("-").to_ascii_lowercase()
 }

@@ -1,4 +1,4 @@
-//! What a release contains and how completely that is known, from CycloneDX SBOMs of `kk` and of other tools. Pure.
+//! The contents of a release and how completely they are known, from the CycloneDX SBOMs of `kk` and other tools. Pure.
 
 use std::borrow::Cow;
 use std::collections::{BTreeSet, HashMap};
@@ -13,10 +13,10 @@ use crate::oci::reference;
 use crate::sbom::purl::{self, PackageUrl};
 use crate::sbom::{Family, coverage, modules};
 
-/// Dependencies are followed this far: a package in a platform of an image.
+/// Maximum dependency depth, enough for a package in a platform of an image.
 const DEEPEST: usize = 8;
 
-/// Besides the types of `kk`, Syft and Trivy find these in every image that has them.
+/// Package types that Syft and Trivy find in every image that has them, in addition to the types that `kk` finds.
 const SCANNER_TYPES: [&str; 3] = ["composer", "gem", "nuget"];
 
 /// A package, an image, a file or the release itself, in normal form.
@@ -26,7 +26,7 @@ pub struct Item {
     pub kind: String,
     pub namespace: String,
     pub name: String,
-    /// With the epoch. The tag of an image.
+    /// Includes the epoch. For an image, the tag.
     pub version: String,
     /// Name and version of the source package.
     pub source: Option<(String, String)>,
@@ -39,7 +39,7 @@ pub struct Item {
     pub places: Vec<Place>,
 }
 
-/// Where an item is.
+/// The location of an item.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Place {
     Bundle,
@@ -103,7 +103,7 @@ impl Item {
 pub struct Container {
     /// The references of an image, or the path of a file.
     names: Vec<String>,
-    /// Of an image: the digests of its manifest and its index.
+    /// For an image, the digests of its manifest and index.
     digests: Vec<String>,
     is_image: bool,
     is_component: bool,
@@ -132,12 +132,12 @@ pub struct Contents {
     scans: Vec<ImageScan>,
 }
 
-/// Who wrote an SBOM.
+/// The producer of an SBOM.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Origin {
-    /// `kk`, from the content of the bundle. It lists the containers if it is intact.
+    /// `kk`, from the bundle content. Lists the containers if the SBOM is intact.
     Scan,
-    /// `kk`, from the inventory. It lists the containers.
+    /// `kk`, from the inventory. Lists the containers.
     Inventory,
     Other,
 }
@@ -219,7 +219,7 @@ impl Contents {
         }
         let scans = || self.scans.iter().filter(|scan| container.is_image && scan.is_of(container));
         let is_listed = scans().any(|scan| scan.listed_types.contains(kind));
-        // Scanners read the older formats of RPM databases. Other files that `kk` cannot read, they skip silently.
+        // Scanners can read older RPM database formats, but silently skip the other files that `kk` cannot read.
         let prefix = format!("[{kind}] ");
         let mut unread = container.unread.iter().filter(|_| !(kind == "rpm" && is_listed));
         if let Some(file) = unread.find_map(|one| one.strip_prefix(&prefix).or((!one.starts_with('[')).then_some(one)))
@@ -283,7 +283,7 @@ struct Metadata<'a> {
     component: Option<Component<'a>>,
     #[serde(borrow, default)]
     properties: Vec<Property<'a>>,
-    /// A list before CycloneDX 1.5, an object since.
+    /// A list before CycloneDX 1.5, an object in later versions.
     #[serde(default)]
     tools: serde_json::Value,
 }
@@ -344,7 +344,7 @@ fn values<'d>(properties: &'d [Property<'_>], name: &str) -> impl Iterator<Item 
 }
 
 impl Document<'_> {
-    /// Whether an SBOM of `kk` still has all that was written.
+    /// Whether an SBOM from `kk` still contains everything that `kk` wrote.
     fn is_intact(&self, components: &[&Component<'_>]) -> bool {
         let records =
             |one: &&Component<'_>| 1 + one.properties.iter().filter(|property| property.value.is_some()).count();
@@ -452,12 +452,12 @@ impl Component<'_> {
     }
 }
 
-/// Which component contains which.
+/// The containment relation between components.
 struct Graph<'d> {
     parents: HashMap<&'d str, Vec<&'d str>>,
     /// The images and files, by reference.
     components: HashMap<&'d str, &'d Component<'d>>,
-    /// The place of everything in another tool's SBOM.
+    /// The location of all items in another tool's SBOM.
     whole: Place,
 }
 

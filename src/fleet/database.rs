@@ -15,11 +15,11 @@ use crate::{printable, yaml};
 
 const DEEPEST: usize = 16;
 const MOST_FILES: usize = 2_000_000;
-/// The advisories in memory take at most about this many bytes.
+/// Approximate memory limit for the advisories, in bytes.
 const HEAVIEST: usize = 1 << 30;
 /// An archive may expand to this many times its size, plus the size of one document.
 const EXPANSION: u64 = 200;
-/// Only this many skipped files are named.
+/// Maximum number of skipped files to list.
 const MOST_SKIPPED: usize = 20;
 
 /// Why advisories cannot be loaded.
@@ -49,7 +49,7 @@ pub struct Database {
     pub skipped: Vec<String>,
 }
 
-/// Whether a path is read as a collection of documents, and not as one.
+/// Whether a path is a directory or archive of documents, rather than a single document.
 pub fn is_collection(path: &Path) -> bool {
     path.is_dir() || is_archive(&path.to_string_lossy())
 }
@@ -108,7 +108,7 @@ impl Database {
         Ok(database)
     }
 
-    /// Lets the records about one vulnerability complete each other, and removes duplicates.
+    /// Merges information between records about the same vulnerability, and removes duplicates.
     fn link(&mut self) {
         let mut severities: HashMap<String, Severity> = HashMap::new();
         let mut with_packages: HashSet<String> = HashSet::new();
@@ -147,7 +147,7 @@ fn parse(name: &str, bytes: &[u8]) -> Result<Vec<Advisory>, AdvisoryError> {
 
 struct Loader<'a> {
     database: Database,
-    /// Upper case. Other advisories are left out.
+    /// The IDs to load, in upper case. Other advisories are skipped.
     ids: Option<&'a BTreeSet<String>>,
     /// Finds the documents that are worth parsing.
     filter: Option<AhoCorasick>,
@@ -228,7 +228,7 @@ impl<'a> Loader<'a> {
     }
 
     fn document(&mut self, name: &str, bytes: &[u8]) -> Result<(), DatabaseError> {
-        // A truncated or empty file may have lost the ID, so it is parsed, and fails.
+        // A truncated or empty file may have lost the ID, so parse it anyway to report the error.
         let is_whole = is_yaml(name) || bytes.trim_ascii_end().ends_with(b"}");
         if is_whole && self.filter.as_ref().is_some_and(|filter| !filter.is_match(bytes)) {
             return Ok(());

@@ -1,4 +1,4 @@
-//! Which releases a site has, as its receipts say. Pure.
+//! Derives the releases that a site has from its receipts. Pure.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,15 +10,15 @@ use super::verdict::{Doubt, Reason};
 use crate::digest::Digest;
 use crate::trust::receipt::{DeliveryState, ProductId};
 
-/// What a release is a version of.
+/// The product that a release is a version of.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Product {
     /// Kubernetes and what came with it.
     Platform,
-    /// By its name at the site.
+    /// An application, by its name at the site.
     Application(String),
-    /// Of an older receipt, which does not say it, for a release that is not among the records.
+    /// For an older receipt that does not name the product, if the release is not in the records.
     Unknown(Digest),
 }
 
@@ -27,13 +27,13 @@ pub enum Product {
 pub struct Holding<'a> {
     pub product: Product,
     pub digest: Digest,
-    /// `None`: it is not among the records.
+    /// `None` if the release is not in the records.
     pub release: Option<&'a ReleaseRecord>,
-    /// Imported is not installed: its images are at the site, and none of them runs.
+    /// Imported means that the images are at the site, but none of them runs.
     pub result: DeliveryState,
-    /// When it was delivered, in seconds since 1970.
+    /// The delivery time in Unix seconds.
     pub since: u32,
-    /// Until when it is known to be there, in seconds since 1970.
+    /// The last time that the site is known to have had it, in Unix seconds.
     pub as_of: i64,
 }
 
@@ -51,8 +51,8 @@ impl<'a> ByDigest<'a> {
 }
 
 impl SiteRecord {
-    /// What the site has now: of each product the release that was installed last, and a newer one that was only imported. Receipts that
-    /// the site did not sign count for nothing.
+    /// Returns what the site has now: for each product, the last installed release, plus any newer one that was only imported. Ignores
+    /// receipts that the site did not sign.
     pub fn holdings<'a>(&self, releases: &ByDigest<'a>) -> Vec<Holding<'a>> {
         let mut products: BTreeMap<Product, Vec<&Filed>> = BTreeMap::new();
         for filed in &self.receipts {
@@ -60,7 +60,7 @@ impl SiteRecord {
         }
         let mut found = Vec::new();
         for (product, mut receipts) in products {
-            // The newest delivery first; of several receipts for it, the last one.
+            // Sort the newest delivery first and, within a delivery, the latest receipt.
             receipts.sort_by_key(|filed| std::cmp::Reverse((filed.signed.receipt.seconds, filed.as_of)));
             let is_import = |filed: &&&Filed| filed.signed.receipt.result == DeliveryState::Imported;
             let signed = |filed: &&&Filed| self.has_signed(filed);
@@ -76,7 +76,7 @@ impl SiteRecord {
         found
     }
 
-    /// Returns why the holdings may not be all that the site has.
+    /// Returns the reasons why the holdings may be incomplete.
     pub fn doubts(&self, holdings: &[Holding<'_>], releases: &ByDigest<'_>) -> Vec<Doubt> {
         let mut doubts = self.invalid.clone();
         if holdings.is_empty() {

@@ -1,9 +1,9 @@
-//! Work on many things on every CPU.
+//! A parallel map over all CPUs.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
 
-/// What comes of each of these, in the same order.
+/// Applies `work` to all items in parallel, and returns the results in order.
 pub fn map<T: Sync, R: Send>(items: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R> {
     let (next, done) = (AtomicUsize::new(0), Mutex::new(Vec::with_capacity(items.len())));
     let run = || {

@@ -1,18 +1,18 @@
-//! Which versions are meant: `2.14`, `>=2.0,<2.15`, and the ranges of advisories.
+//! Version ranges: `2.14`, `>=2.0,<2.15`, and the ranges in advisories.
 
 use std::cmp::Ordering;
 
 use super::version::{ANY_EPOCH, VersionOrder, epoch};
 
-/// A range in an advisory has at most this many bytes.
+/// Maximum length of a range in an advisory, in bytes.
 const LONGEST: usize = 4096;
 
 /// Versions of a package.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct VersionRange {
-    /// A version is meant if it is in one of these.
+    /// A version matches if it is in one of these parts.
     pub parts: Vec<RangePart>,
-    /// These are not, wherever they are.
+    /// These versions never match.
     pub except: Vec<String>,
 }
 
@@ -20,16 +20,16 @@ pub struct VersionRange {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RangePart {
     Exactly(String),
-    /// `2.14` also means `2.14.1` and `2.14-3`, and not `2.140`.
+    /// A prefix: `2.14` also matches `2.14.1` and `2.14-3`, but not `2.140`.
     Beginning(String),
-    /// `None`: without a limit on that side.
+    /// `None` means unbounded on that side.
     Between {
         low: Option<Limit>,
         high: Option<Limit>,
     },
 }
 
-/// Where a range ends.
+/// A bound of a range.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Limit {
     pub version: String,
@@ -37,7 +37,7 @@ pub struct Limit {
     pub included: bool,
 }
 
-/// Why a text is no range.
+/// An invalid version range.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum VersionRangeError {
     #[error("{0:?} has no version behind its sign")]
@@ -79,7 +79,7 @@ impl VersionRange {
         }
     }
 
-    /// As people write it: a version, which also means those that begin with it; or limits with commas between them, which all hold.
+    /// Parses a range from the user: a version, which also matches as a prefix, or comma-separated bounds that must all apply.
     pub fn parse(text: &str) -> Result<Self, VersionRangeError> {
         let text = text.trim();
         if text.is_empty() || text == "*" {
@@ -119,7 +119,7 @@ impl VersionRange {
         Ok(range)
     }
 
-    /// The constraints of a `vers:` URI, behind its type ("VErsion Range Specifier").
+    /// Parses the constraints after the type in a `vers:` URI ("VErsion Range Specifier").
     fn of_vers(constraints: &str, order: VersionOrder) -> Result<Self, VersionRangeError> {
         let mut range = Self::default();
         let mut limits: Vec<(bool, Limit)> = Vec::new();
@@ -140,7 +140,7 @@ impl VersionRange {
         let mut low = None;
         for (is_low, limit) in limits {
             match is_low {
-                // Of two lower limits in a row, the second one says nothing.
+                // The second of two consecutive lower bounds is redundant.
                 true => drop(low.get_or_insert(limit)),
                 false => range.parts.push(RangePart::Between { low: low.take(), high: Some(limit) }),
             }
@@ -151,7 +151,7 @@ impl VersionRange {
         Ok(range)
     }
 
-    /// Whether a version is meant, by the order of its package manager.
+    /// Whether a version is in the range, using the ordering of its package manager.
     pub fn holds(&self, version: &str, order: VersionOrder) -> bool {
         let is = |other: &String| order.compare(&order.as_in(version, other), other).is_eq();
         !self.except.iter().any(is) && self.parts.iter().any(|part| part.holds(version, order))
@@ -177,13 +177,13 @@ impl Limit {
     fn allows(&self, version: &str, order: VersionOrder, side: Ordering) -> bool {
         let version = &*order.as_in(version, &self.version);
         let compared = order.compare(version, &self.version);
-        // Who writes <=3.0.11 means all of its builds.
+        // <=3.0.11 includes all builds of 3.0.11.
         let is_build = || order.compare(order.without_build(version), &self.version).is_eq();
         compared == side || self.included && (compared.is_eq() || is_build())
     }
 }
 
-/// Whether a version begins with another one, and goes on with something new: not with a further digit of the same number.
+/// Whether `start` is a prefix of a version that does not end in the middle of a number.
 fn begins(version: &str, start: &str) -> bool {
     let version = version.trim_start_matches(ANY_EPOCH);
     let version = if epoch(start).is_none() { epoch(version).map_or(version, |(_, rest)| rest) } else { version };
@@ -199,7 +199,7 @@ fn begins(version: &str, start: &str) -> bool {
     }
 }
 
-/// Sign and version of a constraint such as `>= 2.0`.
+/// Splits a constraint such as `>= 2.0` into operator and version.
 fn signed(word: &str) -> Result<(&'static str, String), VersionRangeError> {
     let word = word.trim();
     let found =
@@ -209,7 +209,7 @@ fn signed(word: &str) -> Result<(&'static str, String), VersionRangeError> {
     if version.is_empty() {
         return Err(VersionRangeError::NoVersion(word.to_owned()));
     }
-    // The ranges of npm and Maven would match nothing if they were taken for versions.
+    // npm and Maven ranges would match nothing if they were parsed as versions.
     let is_foreign = version.starts_with(['^', '~', '[', '(']) || version.ends_with(".x") || version.contains('*');
     let is_limit = sign.starts_with(['<', '>']);
     if version.contains(['<', '>', '=', '|'])

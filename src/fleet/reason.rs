@@ -5,7 +5,7 @@ use crate::language::{Language, message_in};
 use crate::{printable, say};
 
 impl Doubt {
-    /// `more`: how many further details have the same reason.
+    /// `more` is the number of further details with the same reason.
     pub fn describe(&self, more: usize, language: Language) -> String {
         let reason = match self.reason {
             Reason::NoReceipt => say!(in language, "there is no valid receipt"),

@@ -80,7 +80,7 @@ struct Id {
 struct Entry<'d> {
     product: Product<'d>,
     range: Option<&'d str>,
-    /// Of the product itself, or of the one that it is a component of.
+    /// The CPE of the product, or of the product that it is a component of.
     cpe: Option<&'d str>,
 }
 
@@ -96,7 +96,7 @@ pub(super) fn read(bytes: &[u8]) -> Result<Vec<Advisory>, AdvisoryError> {
         let scores = vulnerability.scores.iter().filter_map(|score| score["cvss_v3"]["vectorString"].as_str());
         let mut advisory = Advisory {
             id: vulnerability.cve.unwrap_or_else(|| tracking.clone()),
-            // The document may cover several vulnerabilities, so its ID is no alias.
+            // The document may cover several vulnerabilities, so its ID is not an alias.
             upstream: vulnerability.ids.into_iter().map(|id| id.text).chain([tracking.clone()]).collect(),
             summary: vulnerability.title.map_or_else(|| title.clone(), |own| first_line(&own)),
             severity: Severity::highest(scores.chain([text("/aggregate_severity/text")])),

@@ -147,7 +147,7 @@ impl Vulnerability {
                 )?;
             }
         }
-        // Single unaffected versions are exceptions from the affected ranges.
+        // Single unaffected versions are exceptions to the affected ranges.
         advisory.subtract_unaffected_versions();
         Ok(advisory)
     }

@@ -1,6 +1,6 @@
-//! Advisories from OSV, CSAF, CycloneDX and OpenVEX documents, as claims about packages. Pure.
+//! Parses advisories from OSV, CSAF, CycloneDX and OpenVEX documents into claims about packages. Pure.
 //!
-//! A part that cannot be matched is never dropped: it makes the advisory [`unusable`](Advisory::unusable) for an all-clear.
+//! A part that cannot be matched is never dropped: it marks the advisory as [`unusable`](Advisory::unusable) for reporting "not affected".
 
 mod csaf;
 mod cyclonedx;
@@ -20,13 +20,13 @@ use super::claim::{Claim, Status, Subject};
 use super::range::{RangePart, VersionRange, VersionRangeError};
 use crate::printable;
 
-/// A document has at most this many JSON values, and an array of the cheapest values stays below a few hundred MiB.
+/// Maximum number of JSON values in a document. An array of this many minimal values stays below a few hundred MiB.
 const MOST_VALUES: usize = 1_000_000;
-/// A VEX document refers to products at most this many times.
+/// Maximum number of product references in a VEX document.
 const MOST_REFERENCES: usize = 100_000;
-/// Further unaffected versions inside an affected range count as affected.
+/// Maximum number of unaffected versions inside an affected range. Any more count as affected.
 const MOST_EXCEPTIONS: usize = 16;
-/// The name, version or package URL of a product has at most this many bytes.
+/// Maximum length in bytes of a product's name, version or package URL.
 const LONGEST_IDENTIFIER: usize = 1024;
 
 /// A vulnerability and the packages that have it.
@@ -106,25 +106,25 @@ pub fn read(bytes: &[u8]) -> Result<Vec<Advisory>, AdvisoryError> {
 }
 
 impl Advisory {
-    /// Returns the CVE, if it is about exactly one.
+    /// Returns the CVE, if the advisory has exactly one.
     fn cve(&self) -> Option<&str> {
         let mut cves = self.ids().filter(|id| id.starts_with("CVE-"));
         let first = cves.next()?;
         cves.all(|other| other == first).then_some(first)
     }
 
-    /// Returns all IDs by which it is found.
+    /// Returns all IDs of the advisory.
     pub fn ids(&self) -> impl Iterator<Item = &str> {
         [&self.id].into_iter().chain(&self.aliases).chain(&self.upstream).map(String::as_str)
     }
 
-    /// Returns its name in results. People know a vulnerability by its CVE.
+    /// Returns the name to show in results. Users know a vulnerability by its CVE.
     pub fn title(&self) -> String {
         let cve = self.aliases.iter().find(|alias| alias.starts_with("CVE-") && !self.id.starts_with("CVE-"));
         cve.map_or_else(|| self.id.clone(), |cve| format!("{cve} ({})", self.id))
     }
 
-    /// Estimates the bytes that it takes in memory.
+    /// Estimates the memory use in bytes.
     pub fn weight(&self) -> usize {
         let versions = |claim: &Claim| claim.versions.versions().map(|version| 100 + version.len()).sum::<usize>();
         let claims = self.claims.iter().map(|claim| 300 + claim.subject.name().len() + versions(claim));
@@ -146,7 +146,7 @@ impl Advisory {
         self.claims.extend(open);
     }
 
-    /// Takes single unaffected versions out of the affected ranges of the same subject.
+    /// Removes single unaffected versions from the affected ranges of the same subject.
     fn subtract_unaffected_versions(&mut self) {
         let mut cleared: HashMap<Subject, Vec<String>> = HashMap::new();
         for claim in self.claims.iter().filter(|claim| claim.status == Status::NotAffected) {

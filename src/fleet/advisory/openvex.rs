@@ -91,7 +91,7 @@ pub(super) fn read(bytes: &[u8]) -> Result<Vec<Advisory>, AdvisoryError> {
     let mut advisories = Vec::new();
     for (mut advisory, statements) in vulnerabilities.into_values() {
         for ((product, parts), status) in statements {
-            // That a library is harmless in one product says nothing about it in another.
+            // A library that is harmless in one product may still be vulnerable in another.
             for identifier in parts.into_iter().filter(|_| status != Status::NotAffected).chain([product]) {
                 let purl = is_searchable(identifier).then_some(identifier);
                 advisory.add_resolved(resolver.claims(identifier, Product { purl, ..Product::default() }), status)?;

@@ -115,7 +115,7 @@ impl Record {
         for one in affected {
             match one.package.as_ref().filter(|package| package.ecosystem != "GIT") {
                 Some(package) => one.add_to(&mut advisory, package),
-                // Commits of the upstream repository, beside the packages that are built from it.
+                // Ignore commit ranges of the upstream repository that are listed next to the packages built from it.
                 None if one.ranges.as_ref().is_some_and(|ranges| ranges.iter().all(|range| range.kind == "GIT")) => {}
                 None => advisory.mark_unusable(&AdvisoryError::NoPackage { id: "affected[]".into() }),
             }
@@ -131,7 +131,7 @@ impl Affected {
             Subject::Named(package.name.clone())
         });
         let order = subject.order();
-        // Debian's records are exact about epochs. People and some other records leave them out.
+        // Debian's records are exact about epochs. Users and some other records omit them.
         let exact = |version: &str| match order == VersionOrder::Deb && epoch(version).is_none() {
             true => format!("0:{version}"),
             false => version.to_owned(),
@@ -153,7 +153,7 @@ impl Affected {
                 status: Status::Open,
             });
         } else if versions.parts.is_empty() && ranges.is_empty() {
-            // A package about which nothing more is said is affected in every version.
+            // A package without version information is affected in every version.
             versions = VersionRange::all();
         }
         if !versions.parts.is_empty() {
