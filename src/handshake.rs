@@ -1,4 +1,4 @@
-//! TLS with servers whose certificate is not believed: where the user says so, and where it is only looked at.
+//! TLS without certificate verification, for use if the user requests it or a certificate is only inspected.
 
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -7,7 +7,7 @@ use rustls::crypto::CryptoProvider;
 use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
 use rustls::{DigitallySignedStruct, SignatureScheme};
 
-/// Believes every certificate, but still insists that the server holds its key; and remembers the last one.
+/// Accepts any certificate and records the last one. Still verifies that the server has the matching key.
 #[derive(Debug)]
 pub struct AcceptAnyCertificate {
     provider: Arc<CryptoProvider>,
@@ -15,12 +15,11 @@ pub struct AcceptAnyCertificate {
 }
 
 impl AcceptAnyCertificate {
-    /// One that has seen nothing yet.
     pub fn new(provider: Arc<CryptoProvider>) -> Self {
         Self { provider, seen: Mutex::new(None) }
     }
 
-    /// The certificate that was shown last, in DER.
+    /// Takes the last certificate that a server presented, in DER.
     pub fn seen(&self) -> Option<Vec<u8>> {
         self.seen.lock().unwrap_or_else(PoisonError::into_inner).take()
     }

@@ -1,5 +1,5 @@
-//! The directory with `sites/` and `releases/`: what is in it, and what is added. Others may have written there (a pull request):
-//! links are not followed, and files are read within limits.
+//! Reads and adds to the records directory with `sites/` and `releases/`. Its content is untrusted, because it may come from a pull
+//! request: symlinks are not followed, and reads are limited.
 
 use std::fs;
 use std::io;
@@ -20,7 +20,7 @@ const SITES: &str = "sites";
 const RELEASES: &str = "releases";
 const ADVISORIES: &str = "advisories";
 
-/// More receipts than this of one site are not read; the newest ones are, by their names.
+/// Maximum number of receipts to read per site. The newest are chosen by file name.
 const MOST_RECEIPTS: usize = 1000;
 
 /// The records of a vendor.
@@ -29,7 +29,7 @@ pub struct Records {
     root: PathBuf,
 }
 
-/// Why a file among the records cannot be used.
+/// Why a file in the records cannot be used.
 #[derive(Debug, thiserror::Error)]
 pub enum RecordsError {
     #[error("{} cannot be read", path.display())]
@@ -55,7 +55,7 @@ impl RecordsError {
     }
 }
 
-/// What was read, and what could not be: one bad file does not hide a thousand good ones.
+/// The records that were read, and the errors for the rest, so that one bad file does not hide the good ones.
 #[derive(Debug)]
 pub struct Read<T> {
     pub found: Vec<T>,
@@ -63,12 +63,12 @@ pub struct Read<T> {
 }
 
 impl Records {
-    /// The records in this directory, whether anything is there or not.
+    /// Returns the records at this directory, which need not exist.
     pub fn at(root: impl Into<PathBuf>) -> Self {
         Self { root: root.into() }
     }
 
-    /// Whether a directory has records: both of its directories must be there.
+    /// Whether a directory has records: both subdirectories must exist.
     pub fn are_in(root: &Path) -> bool {
         root.join(SITES).is_dir() && root.join(RELEASES).is_dir()
     }
@@ -77,20 +77,20 @@ impl Records {
         &self.root
     }
 
-    /// The directory of a site, whether it is there or not.
+    /// Returns the directory of a site, which need not exist.
     pub fn site_folder(&self, name: &str) -> PathBuf {
         self.root.join(SITES).join(name)
     }
 
-    /// Makes the two directories by which records are known.
+    /// Creates the two subdirectories that identify a records directory.
     pub fn begin(&self) -> Result<(), RecordsError> {
         [SITES, RELEASES].into_iter().try_for_each(|name| make_folder(&self.root.join(name)))
     }
 
-    /// All sites, by name.
+    /// Returns all sites, sorted by name.
     pub fn sites(&self) -> Result<Read<SiteRecord>, RecordsError> {
         let mut read = Read { found: Vec::new(), faults: Vec::new() };
-        // A link is listed too, so that the site counts as unknown instead of vanishing.
+        // List symlinks too, so that the site counts as unknown instead of disappearing.
         let folders = entries(&self.root.join(SITES), |entry| Ok(!entry.file_type()?.is_file()))?;
         for (site, faults) in parallel::map(&folders, |folder| read_site(folder)) {
             read.faults.extend(faults);
@@ -117,7 +117,7 @@ impl Records {
         Some(self.root.join(ADVISORIES)).filter(|path| path.symlink_metadata().is_ok())
     }
 
-    /// Keeps a release, and says whether it is new. One that is there already keeps its directory and its date.
+    /// Stores a release and returns whether it is new. An existing release keeps its directory and date.
     pub fn keep_release(
         &self,
         note: &ReleaseNote,
@@ -138,7 +138,7 @@ impl Records {
         for (name, bytes) in files {
             write(&release.folder.join(name), bytes)?;
         }
-        // The last one: a release is there when its note is.
+        // Write the note last: a release exists once its note does.
         let path = release.folder.join(release::NOTE);
         let note = serde_json::to_vec_pretty(&release.note);
         let mut note = note.map_err(|source| RecordsError::Json { path: path.clone(), source })?;
@@ -147,7 +147,7 @@ impl Records {
         Ok((release, is_new))
     }
 
-    /// Adds a file to a directory of a site, if it is not there yet; says where it is, and whether it is new.
+    /// Adds a file to a site's subdirectory unless it exists. Returns its path and whether it is new.
     pub fn file(
         &self,
         site: &SiteRecord,
@@ -165,7 +165,7 @@ impl Records {
         Ok((path, true))
     }
 
-    /// The same for a file that may be large.
+    /// Like [`Self::file`], for a file that may be large.
     pub fn copy(
         &self,
         site: &SiteRecord,
@@ -189,17 +189,17 @@ impl Records {
 }
 
 impl ReleaseRecord {
-    /// Its bills of materials.
+    /// Returns the paths of the release's SBOMs.
     pub fn bills(&self) -> Result<Vec<PathBuf>, RecordsError> {
         files(&self.folder, |name| name.ends_with(release::BILL_ENDING))
     }
 
-    /// The place of its inventory.
+    /// Returns the path of the release's inventory.
     pub fn inventory(&self) -> PathBuf {
         self.folder.join(release::INVENTORY)
     }
 
-    /// All that it consists of.
+    /// Reads the release's inventory.
     pub fn read_inventory(&self) -> Result<Inventory, RecordsError> {
         let path = self.inventory();
         let bytes = disk::read(&path, DocumentKind::Inventory);
@@ -208,14 +208,14 @@ impl ReleaseRecord {
     }
 }
 
-/// What the layers of all releases have installed: see [`release::LAYERS`]. A file that cannot be used is as one that is not there.
+/// Returns the layer scans of all releases; see [`release::LAYERS`]. Ignores unusable files.
 pub fn layers(releases: &[ReleaseRecord]) -> Scans {
     let read = |release: &ReleaseRecord| {
         let bytes = disk::read(&release.folder.join(release::LAYERS), DocumentKind::Bill).ok()?;
         serde_json::from_slice::<Scans>(&bytes).ok()
     };
     let mut scans: Vec<_> = releases.iter().filter_map(read).flatten().collect();
-    // Of two scans of one layer, the last one is kept.
+    // Of two scans of one layer the last one wins, so sort the current revision last.
     scans.sort_by_key(|(_, scan)| scan.revision == crate::sbom::layer::REVISION);
     scans.into_iter().collect()
 }
@@ -281,12 +281,12 @@ fn read_release(folder: PathBuf) -> Result<ReleaseRecord, RecordsError> {
     Ok(ReleaseRecord { label, note, folder })
 }
 
-/// The directories in a directory, by name. Those of Git and of editors begin with a dot.
+/// Lists the subdirectories by name. Skips hidden ones, such as those of Git and editors.
 fn folders(parent: &Path) -> Result<Vec<PathBuf>, RecordsError> {
     entries(parent, |entry| Ok(entry.file_type()?.is_dir()))
 }
 
-/// Lists the files with these names. Links are listed so that the caller can report them.
+/// Lists the files whose names `wanted` accepts. Symlinks are included so that the caller can report them.
 fn files(parent: &Path, wanted: impl Fn(&str) -> bool) -> Result<Vec<PathBuf>, RecordsError> {
     entries(parent, |entry| Ok(!entry.file_type()?.is_dir() && entry.file_name().to_str().is_some_and(&wanted)))
 }
@@ -309,7 +309,7 @@ fn entries(parent: &Path, wanted: impl Fn(&fs::DirEntry) -> io::Result<bool>) ->
     Ok(found)
 }
 
-/// Makes a directory in the records, which must not lead elsewhere.
+/// Creates a directory in the records. Rejects a symlink.
 fn make_folder(path: &Path) -> Result<(), RecordsError> {
     if path.symlink_metadata().is_ok_and(|found| found.is_symlink()) {
         return Err(RecordsError::Link { path: path.to_owned() });

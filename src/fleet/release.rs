@@ -1,4 +1,4 @@
-//! A release that was exported: its directory below `releases/`.
+//! An exported release and its directory under `releases/`.
 
 use std::path::PathBuf;
 
@@ -8,31 +8,31 @@ use crate::application::PLACE;
 use crate::bundle::Inventory;
 use crate::digest::Digest;
 
-/// The inventory, made whole.
+/// The full inventory.
 pub const INVENTORY: &str = "bundle.json";
-/// The bill of materials that `kk` makes.
+/// The SBOM that `kk` generates.
 pub const BILL: &str = "sbom.cdx.json";
-/// What [`ReleaseNote`] is written to.
+/// The file for [`ReleaseNote`].
 pub const NOTE: &str = "release.json";
-/// What the layers of its images have installed: a delta does not carry them all.
+/// The packages installed in each image layer. Recorded because a delta does not contain all layers.
 pub const LAYERS: &str = "layers.json";
-/// Bills of materials end so.
+/// The file name suffix of SBOMs.
 pub const BILL_ENDING: &str = ".cdx.json";
 
-/// `release.json`: what lists say of a release.
+/// `release.json`: the summary of a release that lists show.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ReleaseNote {
     /// Name in the inventory.
     pub name: String,
-    /// Of the application, or of Kubernetes; the number of the delivery or the day where it has none of them.
+    /// The version of the application or of Kubernetes. Without either, the release number or the date.
     pub version: String,
-    /// The application that it has; none for a platform.
+    /// The application in the release; `None` for a platform.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub application: Option<String>,
-    /// In seconds since 1970.
+    /// The export time in Unix seconds.
     pub exported: i64,
-    /// Digest of `bundle.json`, by which receipts name it.
+    /// Digest of `bundle.json`, which identifies the release in receipts.
     pub digest: Digest,
 }
 
@@ -46,7 +46,8 @@ pub struct ReleaseRecord {
 }
 
 impl ReleaseNote {
-    /// Of an inventory that was exported now. An application's version stands in its own file, which the inventory only names.
+    /// Creates the note for a newly exported inventory. The application version is passed separately, because the inventory only names the
+    /// file that has it.
     pub fn of(inventory: &Inventory, application_version: Option<&str>, exported: i64) -> Option<Self> {
         let application = application_of(inventory).map(str::to_owned);
         let kubernetes = || inventory.versions("kubeadm").pop().map(str::to_owned);
@@ -61,7 +62,7 @@ impl ReleaseNote {
         [self.name.as_str()].into_iter().chain(self.application.as_deref().filter(|name| *name != self.name))
     }
 
-    /// The name of its directory: plain letters, whatever the manifest says.
+    /// Returns the name of the release directory. It has only safe characters, whatever the manifest says.
     pub fn label(&self) -> String {
         let plain = |letter: char| letter.is_ascii_alphanumeric() || "-_.+".contains(letter);
         let text = format!("{}-{}", self.name, self.version);

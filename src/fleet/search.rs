@@ -22,7 +22,7 @@ use crate::sbom::{self, java};
 /// With more distinct names than this, nearly every component is relevant and a filter saves nothing.
 const MOST_FILTERED: usize = 500;
 
-/// Something that was found.
+/// A package that an advisory matches.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Match {
@@ -60,7 +60,7 @@ impl Match {
 #[derive(Debug, Default)]
 pub struct Answer {
     pub matches: BTreeMap<usize, BTreeSet<Match>>,
-    /// Each with the advisories that it leaves undecided.
+    /// Each doubt with the advisories that it leaves undecided.
     pub doubts: BTreeMap<Doubt, Vec<usize>>,
     /// One for each advisory.
     pub verdicts: Vec<Verdict>,
@@ -98,13 +98,13 @@ pub struct Search<'a> {
     claims: HashMap<String, Vec<(usize, &'a Claim)>>,
     digests: HashMap<Digest, Vec<usize>>,
     scopes: BTreeMap<Scope, BTreeSet<usize>>,
-    /// Names that say nothing about the package type, so they must match something to be understood.
+    /// Names without a package type. They are understood only if they match something.
     plain_names: BTreeMap<&'a str, BTreeSet<usize>>,
     filter: Option<AhoCorasick>,
 }
 
 impl<'a> Search<'a> {
-    /// An advisory that names one of the `products` means that release, so it needs no package list.
+    /// An advisory that names one of the `products` refers to that release, so it needs no package list.
     pub fn new(advisories: &'a [Advisory], products: &[&ReleaseNote]) -> Self {
         let products: HashSet<String> = products.iter().flat_map(|note| note.product_names()).map(key).collect();
         let (claims, digests, scopes, plain_names) = Default::default();
@@ -164,12 +164,12 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Searches releases on record, and returns the answers in the same order.
+    /// Searches recorded releases, and returns the results in the same order.
     pub fn in_records(&self, releases: &[&ReleaseRecord]) -> Vec<Answer> {
         self.finish(parallel::map(releases, |release| self.in_record(release)))
     }
 
-    /// Searches bundles by their inventory and SBOM, and returns the answers in the same order.
+    /// Searches bundles by their inventory and SBOM, and returns the results in the same order.
     pub fn in_bundles(&self, bundles: &[(&ReleaseNote, &Inventory, &[u8])]) -> Result<Vec<Answer>, serde_json::Error> {
         let answer = |(note, inventory, sbom): &(&ReleaseNote, &Inventory, &[u8])| {
             let mut contents = Contents::default();
@@ -324,7 +324,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Adds the doubts about the question itself, and derives the verdicts.
+    /// Adds the doubts about the query itself, and derives the verdicts.
     fn finish(&self, mut answers: Vec<Answer>) -> Vec<Answer> {
         let seen: HashSet<String> = answers.iter_mut().flat_map(|answer| answer.names.drain()).collect();
         for answer in &mut answers {

@@ -1,4 +1,4 @@
-//! A site: its directory below `sites/`.
+//! A site and its directory under `sites/`.
 
 use std::path::PathBuf;
 use std::sync::OnceLock;
@@ -13,11 +13,11 @@ use crate::digest::Digest;
 use crate::trust::PublicKey;
 use crate::trust::receipt::SignedReceipt;
 
-/// What people write of it; may be missing.
+/// The optional, hand-written description of the site.
 pub const FILE: &str = "site.yaml";
-/// Its keys, one a line: a site that was recreated has another one.
+/// The site's keys, one per line. A recreated site has a new key.
 pub const KEY: &str = "receipt-key.pub";
-/// Its receipts, one a file.
+/// The directory of receipts, one per file.
 pub const RECEIPTS: &str = "receipts";
 /// Support bundles.
 pub const SUPPORT: &str = "support";
@@ -42,59 +42,58 @@ impl Default for SiteFile {
     }
 }
 
-/// A site and all that it has signed.
+/// A site with its receipts.
 #[derive(Clone, Debug)]
 pub struct SiteRecord {
     /// The name of the directory.
     pub name: String,
     pub file: SiteFile,
     pub keys: Vec<PublicKey>,
-    /// As they are there, whoever signed them: see [`SiteRecord::signed`].
+    /// All receipts, with unchecked signatures; see [`SiteRecord::signed`].
     pub receipts: Vec<Filed>,
-    /// Its files that cannot be used.
+    /// The site's unusable files.
     pub invalid: Vec<Doubt>,
     pub folder: PathBuf,
 }
 
-/// A receipt among the records.
+/// A receipt in the records.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Filed {
     pub signed: SignedReceipt,
-    /// Until when it holds, in seconds since 1970: when it was signed. Older receipts do not say that, and have the day on which they
-    /// were filed.
+    /// The signing time in Unix seconds, up to which the receipt is accurate. Older receipts lack it and use the day they were filed.
     pub as_of: i64,
-    /// Whether the site signed it, once that was asked.
+    /// The cached result of the signature check.
     proven: OnceLock<bool>,
 }
 
 impl Filed {
-    /// The name of its file, `2026-12-24-3f0a91c2.txt`, for one that is filed now.
+    /// Returns the file name, such as `2026-12-24-3f0a91c2.txt`, for a receipt that is filed now.
     pub fn name(signed: &SignedReceipt, now: i64) -> String {
         let text = signed.compact();
         let day = day(signed.receipt.context.as_ref().map_or(now, |context| context.signed.into()));
         format!("{day}-{}.txt", &Digest::of(text.as_bytes()).hex()[..8])
     }
 
-    /// Of a file with this name.
+    /// Wraps a receipt that was read from the file `name`.
     pub fn of(signed: SignedReceipt, name: &str) -> Self {
         let delivered = i64::from(signed.receipt.seconds);
         let as_of = match &signed.receipt.context {
             Some(context) => context.signed.into(),
-            // A day has no time; what was delivered on it was so before the receipt.
+            // The file name has only a date, and the receipt cannot be older than its delivery.
             None => name.get(..10).and_then(seconds).map_or(delivered, |filed| filed.max(delivered)),
         };
         Self { signed, as_of, proven: OnceLock::new() }
     }
 }
 
-/// The beginning of a day such as `2026-12-24`.
+/// Returns the start of a day such as `2026-12-24` in Unix seconds.
 fn seconds(day: &str) -> Option<i64> {
     let format = time::macros::format_description!("[year]-[month]-[day]");
     Some(time::Date::parse(day, &format).ok()?.midnight().assume_utc().unix_timestamp())
 }
 
 impl SiteRecord {
-    /// Whether the site signed a receipt among its records. Each is checked once: that takes longer than all else.
+    /// Whether the site signed this receipt. The result is cached, because signature checks are the slowest step.
     pub fn has_signed(&self, filed: &Filed) -> bool {
         *filed.proven.get_or_init(|| self.signed(&filed.signed))
     }
@@ -105,7 +104,7 @@ impl SiteRecord {
     }
 }
 
-/// Whether a name can be that of a site's directory.
+/// Whether a name is valid for a site directory.
 pub fn is_name(name: &str) -> bool {
     let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte);
     (1..=100).contains(&name.len()) && name.bytes().all(plain) && !name.starts_with(['.', '-'])

@@ -1,5 +1,5 @@
-//! Support bundles that come back: who signed one, and whether it is as that site wrote it. All of it may be hostile, so nothing is
-//! unpacked, and everything has a limit.
+//! Verifies support bundles from sites: who signed one, and whether it is unmodified. They are untrusted, so nothing is unpacked and
+//! everything has a limit.
 
 use std::collections::BTreeMap;
 use std::io::{self, BufRead, Read};
@@ -14,21 +14,21 @@ use crate::trust::receipt::{self, SignedReceipt};
 use crate::trust::support::{LIST, RECEIPTS, SIGNATURE};
 use crate::trust::{Namespace, PublicKey, Signature, SignatureError};
 
-/// No support bundle decompresses to more than this many bytes.
+/// Maximum decompressed size in bytes.
 const LARGEST: u64 = 8 << 30;
-/// None has more files.
+/// Maximum number of files.
 const MOST_FILES: usize = 100_000;
-/// The list, the signature and the receipts are not larger than this.
+/// Maximum size of the file list, the signature and the receipts.
 const LARGEST_NOTE: u64 = 16 << 20;
 
-/// A support bundle that is as its site wrote it.
+/// A verified support bundle.
 #[derive(Clone, Debug)]
 pub struct SupportBundle {
     pub signer: PublicKey,
     pub receipts: Vec<SignedReceipt>,
 }
 
-/// Why a file is not a support bundle that can be trusted.
+/// Why a file is not a trustworthy support bundle.
 #[derive(Debug, thiserror::Error)]
 pub enum SupportError {
     #[error("it cannot be read: {0}")]
@@ -47,14 +47,14 @@ pub enum SupportError {
     Changed(String),
 }
 
-/// Whether a file begins as a gzipped archive of `kk support-bundle` does.
+/// Whether a file starts like a gzipped archive from `kk support-bundle`.
 pub fn is_one(path: &Path) -> bool {
     let mut start = [0; 512];
     let read = disk::open(path).and_then(|file| MultiGzDecoder::new(file).read_exact(&mut start));
     read.is_ok() && start.starts_with(b"support-")
 }
 
-/// Reads it to its end and checks every byte.
+/// Reads the whole file and checks every byte.
 pub fn open(path: &Path) -> Result<SupportBundle, SupportError> {
     let source = MultiGzDecoder::new(io::BufReader::new(disk::open(path)?)).take(LARGEST);
     let (mut found, mut notes, mut failed) = (BTreeMap::new(), BTreeMap::new(), None);
@@ -84,7 +84,7 @@ pub fn open(path: &Path) -> Result<SupportBundle, SupportError> {
     check(found, &notes)
 }
 
-/// The digest of a file, whose text is kept where it is one of ours.
+/// Returns the digest of a file. Keeps the text of the list, signature and receipts in `notes`.
 fn take(name: &str, content: &mut dyn BufRead, notes: &mut BTreeMap<String, String>) -> Result<Digest, SupportError> {
     if ![LIST, SIGNATURE, RECEIPTS].contains(&name) {
         return Ok(Digest::of_reader(content)?);
@@ -98,7 +98,7 @@ fn take(name: &str, content: &mut dyn BufRead, notes: &mut BTreeMap<String, Stri
     Ok(digest)
 }
 
-/// Whether the list has every file, and nothing else, and who signed it.
+/// Checks that the list matches the files exactly, and finds its signer.
 fn check(mut found: BTreeMap<String, Digest>, notes: &BTreeMap<String, String>) -> Result<SupportBundle, SupportError> {
     let (Some(list), Some(signature)) = (notes.get(LIST), notes.get(SIGNATURE)) else {
         return Err(SupportError::Unsigned);

@@ -36,7 +36,7 @@ const CODENAMES: [(&str, &str); 10] = [
     ("noble", "24.04"),
 ];
 
-/// A release of a distribution. An empty field means "any" in a question, and "unknown" for a package.
+/// A release of a distribution. An empty field means "any" in a query, and "unknown" for a package.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct System {
     /// As `ID` in os-release.
@@ -69,7 +69,7 @@ impl System {
     pub fn of_ecosystem(ecosystem: &str) -> Option<(&'static str, Self)> {
         let (name, release) = ecosystem.split_once(':').unwrap_or((ecosystem, ""));
         let mut system = Self::new(name, release);
-        // After "Red Hat" comes a CPE. The number of a layered product, as in openshift:4.12::el9, is not that of the system.
+        // A CPE follows "Red Hat". The version of a layered product, as in openshift:4.12::el9, is not the OS version.
         if system.id == "rhel" && !release.starts_with("rhel_") {
             let major = system.release.split('.').next().filter(|_| release.starts_with("enterprise_linux"));
             let platform = release.rsplit(':').next().and_then(|last| last.strip_prefix("el"));
@@ -83,7 +83,7 @@ impl System {
         let distro = purl.qualifier("distro").unwrap_or_default();
         let named = distro.rsplit_once('-').map_or("", |(id, _)| id);
         let mut system = Self::new(if purl.namespace.is_empty() { named } else { &purl.namespace }, distro);
-        // The dist tag in the version, el9 or oe2203sp4, says what the qualifier leaves out.
+        // The dist tag in the version, such as el9 or oe2203sp4, supplies what the qualifier omits.
         let tag = |prefix| {
             purl.version
                 .split(['.', '+'])

@@ -26,7 +26,7 @@ pub fn is_in(tag: &str, range: &VersionRange) -> Option<bool> {
         }
     }
     let inside = candidates.iter().filter(|version| holds(version)).count();
-    // The question may name another variant of the same version, or a tag such as "latest".
+    // The query may name another variant of the same version, or a tag such as "latest".
     let may_be_alias = |part: &RangePart| match part {
         RangePart::Exactly(own) | RangePart::Beginning(own) => {
             version_of(own).is_none_or(|own| own.split('.').zip(version.split('.')).all(|(one, other)| one == other))

@@ -11,7 +11,7 @@ pub enum Verdict {
     Affected,
 }
 
-/// Why a result is unknown. The comments say what [`Doubt::detail`] names.
+/// Why a result is unknown. Each variant documents the content of [`Doubt::detail`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Reason {
@@ -20,27 +20,27 @@ pub enum Reason {
     OldReceipt,
     /// The newest receipt does not list the site's products.
     UnlistedProducts,
-    /// The newest receipt lists a product that has no current receipt. Its release, if that is on record.
+    /// The newest receipt lists a product that has no current receipt. Detail: its release, if recorded.
     MissingReceipt,
-    /// A file of the site or the release is invalid. The file.
+    /// A file of the site or the release is invalid. Detail: the file.
     InvalidRecord,
-    /// The release is not on record.
+    /// The release is not in the records.
     UnknownRelease,
-    /// The package list is incomplete. The file that was not read; nothing if the SBOM does not record its coverage.
+    /// The package list is incomplete. Detail: the unread file, or nothing if the SBOM does not record its coverage.
     UnknownPackages,
-    /// No SBOM covers a package type. The type and the image.
+    /// No SBOM covers a package type. Detail: the type and the image.
     TypeNotCataloged,
-    /// Java classes may belong to the package. The archive.
+    /// Java classes may belong to the package. Detail: the archive.
     UnidentifiedClasses,
-    /// The version or the tag does not decide the question. The package.
+    /// The version or tag is inconclusive. Detail: the package.
     UnknownVersion,
-    /// The advisory is about the package in other distributions or releases only. The package.
+    /// The advisory covers the package only in other distributions or releases. Detail: the package.
     OtherDistribution,
-    /// The advisory names the package, but gives no final status for this version. The package.
+    /// The advisory names the package, but gives no final status for this version. Detail: the package.
     NoStatement,
-    /// No release contains anything of this name, so it may be misspelled or of a type that is not cataloged. The name.
+    /// No release contains this name, so it may be misspelled or of a type that is not cataloged. Detail: the name.
     UnknownName,
-    /// An advisory, or a part of it, cannot be used. That part.
+    /// An advisory, or a part of it, cannot be used. Detail: that part.
     UnusableAdvisory,
 }
 

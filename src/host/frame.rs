@@ -1,4 +1,4 @@
-//! The frame around every script.
+//! The wrapper around every script.
 
 use crate::host::machine::PROXIES;
 
@@ -14,18 +14,18 @@ const FRAME: &str = include_str!("frame.sh");
 /// - sudo and sshd set differing paths, umasks and locales; they are made equal.
 /// - Proxies of the login are unset: what the script starts talks to hosts of the site alone.
 pub(super) fn frame(script: &str, marker: &str) -> String {
-    // The script last: what it says is its own.
+    // Insert the script last, so that placeholders in its text are not replaced.
     FRAME.replace("kk_proxies", PROXIES).replace("kk_marker", marker).replacen("kk_script", script, 1)
 }
 
-/// What follows the line that is `marker`; `None` where there is no such line.
+/// Returns the output after the `marker` line, or `None` if there is no such line.
 pub(super) fn after_marker<'a>(output: &'a [u8], marker: &str) -> Option<&'a [u8]> {
     let mut rest = output;
     while !rest.is_empty() {
         let end = rest.iter().position(|byte| *byte == b'\n').unwrap_or(rest.len());
         let (line, tail) = rest.split_at(end);
         let tail = tail.get(1..).unwrap_or_default();
-        // Noise may lack a newline of its own before the marker.
+        // Earlier output may lack a trailing newline before the marker.
         if line.ends_with(marker.as_bytes()) {
             return Some(tail);
         }

@@ -1,5 +1,4 @@
-//! Whether a host of the cluster file is the machine on which `kk` runs: a file that was copied elsewhere must not act upon
-//! the wrong machine.
+//! Checks that a host in the cluster file is the machine where `kk` runs, so that a copied file cannot act on the wrong machine.
 
 use std::io::Read;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
@@ -10,21 +9,21 @@ use super::local::LocalShell;
 use crate::cluster::Host;
 use crate::disk;
 
-/// A machine with the routes of the whole Internet has a table of a fraction of this, in bytes.
+/// Read limit in bytes. Even a full Internet routing table is a fraction of this.
 const LONGEST: u64 = 256 << 20;
 
-/// What this machine is known by.
+/// The identity of this machine.
 #[derive(Clone, Debug, Default)]
 pub struct ThisMachine {
     pub root: bool,
-    /// Empty where it has none.
+    /// Empty if the machine has none.
     pub machine_id: String,
-    /// Empty where the kernel does not say.
+    /// Empty if the kernel does not report them.
     pub addresses: Vec<IpAddr>,
 }
 
 impl ThisMachine {
-    /// Looks at this machine.
+    /// Reads the identity of this machine.
     pub fn look() -> Self {
         let mut addresses = local_ipv4(&read("/proc/net/fib_trie"));
         addresses.extend(local_ipv6(&read("/proc/net/if_inet6")));
@@ -35,10 +34,7 @@ impl ThisMachine {
         }
     }
 
-    /// A shell on the host, which is this machine.
-    ///
-    /// # Errors
-    /// It is another one, or `kk` may not change it.
+    /// Returns a local shell for the host. Fails if the host is another machine or `kk` may not change it.
     pub fn shell(&self, host: &Host) -> Result<LocalShell, MachineError> {
         if let Some(difference) = self.difference(host) {
             return Err(MachineError::Elsewhere { host: host.name.clone(), difference });
@@ -53,13 +49,13 @@ impl ThisMachine {
         Ok(LocalShell { address: host.internal_ipv4().parse().ok(), ..LocalShell::new(&host.name) })
     }
 
-    /// What tells this machine from the host.
+    /// Returns how this machine differs from the host, if it does.
     fn difference(&self, host: &Host) -> Option<String> {
         let wanted = &host.connector.machine_id;
         if !wanted.is_empty() && *wanted != self.machine_id {
             return Some(format!("its machine-id is {wanted}, and not {}", self.machine_id));
         }
-        // Clones of a machine have its machine-id too.
+        // Check the address too, because clones of a machine share its machine-id.
         let address: IpAddr = host.internal_ipv4().parse().ok()?;
         let has = self.addresses.is_empty() || self.addresses.contains(&address);
         (!has).then(|| format!("its address {address} is on no interface here"))
@@ -71,14 +67,14 @@ pub fn is_container() -> bool {
     !read("/run/systemd/container").is_empty()
 }
 
-/// A file of the system's; empty where it cannot be read.
+/// Reads a system file. Empty if it cannot be read.
 fn read(path: &str) -> String {
     let mut text = String::new();
     let reading = disk::open(Path::new(path)).and_then(|file| file.take(LONGEST).read_to_string(&mut text));
     reading.map_or_else(|_| String::new(), |_| text)
 }
 
-/// The machine's own addresses in `/proc/net/fib_trie`: a leaf names the address, and a line below it says that it is local.
+/// Parses the local addresses from `/proc/net/fib_trie`: a leaf has the address, and a following line marks it as local.
 fn local_ipv4(trie: &str) -> Vec<IpAddr> {
     let (mut found, mut leaf) = (Vec::new(), None);
     for line in trie.lines().map(str::trim) {
@@ -93,7 +89,7 @@ fn local_ipv4(trie: &str) -> Vec<IpAddr> {
     found
 }
 
-/// The addresses in `/proc/net/if_inet6`: 32 digits each, then what else is known.
+/// Parses the addresses from `/proc/net/if_inet6`. Each line starts with 32 hex digits.
 fn local_ipv6(table: &str) -> Vec<IpAddr> {
     let address = |line: &str| u128::from_str_radix(line.split_whitespace().next()?, 16).ok();
     table.lines().filter_map(address).map(|bits| IpAddr::V6(Ipv6Addr::from(bits))).collect()

@@ -1,23 +1,19 @@
-//! Hosts on which what a run has left behind is still at work: a script ends with the connection on which it came, but the
-//! host does not know of that where the operator's machine lost its power or the network was cut.
+//! Waits for scripts that an earlier run left on a host. A script ends with its connection, but the host does not notice if the operator's
+//! machine lost power or the network went down.
 
 use std::time::Duration;
 
 use super::part::script::RecordPaths;
 use super::{Machine, MachineError, QuotedWord, Script};
 
-/// Longer than kubeadm may take for an upgrade, which is the longest command that changes what a host is.
+/// Longer than a kubeadm upgrade may take, which is the longest command that changes a host.
 pub const LIMIT: Duration = Duration::from_secs(1500);
 
-/// Waits until no script of kk's changes the host, and no longer than `limit`.
-///
-/// # Errors
-///
-/// The host cannot be reached, or what is at work there has not ended by then.
+/// Waits until no kk script is changing the host. Fails if the host is unreachable or a script is still running after `limit`.
 pub async fn wait(machine: &dyn Machine, places: &RecordPaths, limit: Duration) -> Result<(), MachineError> {
     let seconds = limit.as_secs();
     let lock = format!("{}/lock", places.run);
-    // Shared, as nothing is changed: two who wait do not wait for each other.
+    // A shared lock, because nothing is changed: two waiters do not block each other.
     let script = format!("flock -s -w {seconds} {} true", QuotedWord(&lock));
     let output = machine.run(&Script::calling(&script, limit + Duration::from_secs(30))).await?;
     if output.status == 0 {

@@ -1,4 +1,4 @@
-//! The lease of a host: whose run may change it. Operators with copies of one site's directory have nothing else in common.
+//! The lease on a host, which decides which run may change it. Operators with copies of one site directory share nothing else.
 
 use std::fmt::{self, Write as _};
 use std::time::Duration;
@@ -7,56 +7,56 @@ use serde::Serialize;
 
 use super::QuotedWord;
 
-/// Looks at the lease, and takes, renews or gives it back. A script may follow that is to see the host as nobody else changes it.
+/// Reads, takes, renews or releases the lease. Another script may follow it, to see the host while nobody else changes it.
 pub const SCRIPT: &str = include_str!("lease.sh");
 
 /// How often a run renews its leases.
 pub const RENEWAL: Duration = Duration::from_secs(15);
 
-/// A lease that has not been renewed for so long is one of a run that was killed.
+/// A lease that has not been renewed for this long belongs to a killed run.
 pub const KILLED: Duration = Duration::from_secs(60);
 
-/// Who holds a lease.
+/// The holder of a lease.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LeaseHolder {
-    /// The directory of a site on one machine; a copy of it has another one.
+    /// Identifies a site directory on one machine. A copy of the directory has a different ID.
     pub id: String,
     /// `ann@laptop`
     pub name: String,
-    /// The command, without the name of the program.
+    /// The command, without the binary name.
     pub command: String,
-    /// By the clock of the operator's machine.
+    /// The start time, by the clock of the operator's machine.
     pub since: String,
 }
 
-/// What is to be done with a lease.
+/// An operation on a lease.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LeaseAction {
-    /// Nothing.
+    /// Only read the lease.
     Look,
-    /// It becomes the holder's, if it is free or was the holder's before.
+    /// Take the lease if it is free or already belongs to this holder.
     Take,
-    /// The holder's run goes on; `changes`: it has begun to change hosts.
+    /// Renew the lease. `changes` means that the run has started to change hosts.
     Renew { changes: bool },
-    /// The holder's run was killed, and somebody gives its lease back.
+    /// Release the lease of a holder whose run was killed.
     Break,
-    /// The holder's run has ended.
+    /// Release the lease at the end of the run.
     End,
 }
 
-/// How the lease of a host is afterwards.
+/// The state of a host's lease after an operation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Lease {
-    /// It is the holder's that the script named.
+    /// Held by the holder given to the script.
     Own,
     Free,
     Held(HeldLease),
-    /// The host has no `flock`, so nothing of kk's can be at work there.
+    /// The host has no `flock`, so no kk script can be running there.
     None,
 }
 
-/// A lease of somebody else.
+/// A lease of another holder.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct HeldLease {
@@ -72,7 +72,7 @@ pub struct HeldLease {
 }
 
 impl HeldLease {
-    /// Whether the run that holds it was killed, or is cut off from the host.
+    /// Whether the holding run was killed or has lost its connection to the host.
     pub fn is_killed(&self) -> bool {
         self.quiet >= KILLED.as_secs()
     }
@@ -98,14 +98,14 @@ pub fn script(action: LeaseAction, holder: &LeaseHolder, run: &str) -> String {
         format!("kk_run={} kk_do={word} kk_changes='{changes}' kk_limit={}\n", QuotedWord(run), KILLED.as_secs());
     let words = [("own", &holder.id), ("holder", &holder.name), ("command", &holder.command), ("since", &holder.since)];
     for (name, value) in words {
-        // One line each in the file.
+        // Each value must fit on one line of the file.
         let value: String = value.chars().filter(|letter| !letter.is_control()).take(200).collect();
         let _ = writeln!(text, "kk_{name}={}", QuotedWord(&value));
     }
     text + SCRIPT
 }
 
-/// Reads what the script printed, among other lines; `None` where it could not do anything.
+/// Parses the script's output, ignoring other lines. Returns `None` if the script could do nothing.
 pub fn parse(text: &str) -> Option<Lease> {
     let (mut lease, mut held) = (None, HeldLease::default());
     for line in text.lines() {

@@ -1,4 +1,4 @@
-//! The machine that `kk` runs on, as a host: what is done over SSH elsewhere, without it.
+//! The local machine as a host: the same operations as over SSH, without SSH.
 
 use std::io::{ErrorKind, Read, Write};
 use std::net::IpAddr;
@@ -19,7 +19,7 @@ use crate::digest::{Digest, Hasher};
 use crate::disk::{self, FileAccess};
 use crate::{quantity, redact};
 
-/// The architecture of the program that runs, as Go names it.
+/// Returns the architecture of the running binary, as Go names it.
 pub fn own_arch() -> &'static str {
     match std::env::consts::ARCH {
         "x86_64" => "amd64",
@@ -28,19 +28,19 @@ pub fn own_arch() -> &'static str {
     }
 }
 
-/// A daemon that a script left behind may hold its standard output: no longer than so is waited for more of it.
+/// Timeout for more output after a script ends. A daemon that it started may keep its standard output open.
 const LINGER: Duration = Duration::from_secs(5);
-/// What scripts see of the environment of `kk`: as over SSH, no proxy and no setting of the operator's shell.
+/// The environment variables that scripts inherit. As over SSH, they get no proxy or other settings from the operator's shell.
 const ENVIRONMENT: [&str; 4] = ["HOME", "LOGNAME", "PATH", "USER"];
-/// Precedes what a script prints.
+/// Marks the start of a script's output.
 const MARKER: &str = "kk-begin";
 
-/// A shell on this machine, with the rights that `kk` has.
+/// A shell on this machine, with the privileges of `kk`.
 pub struct LocalShell {
     pub name: String,
-    /// Program and arguments of a shell that reads its script from standard input.
+    /// The command line of a shell that reads its script from standard input.
     pub shell: Vec<String>,
-    /// Where other hosts of the site reach this machine.
+    /// The address at which other hosts of the site reach this machine.
     pub address: Option<IpAddr>,
 }
 
@@ -61,7 +61,7 @@ impl LocalShell {
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
             .stderr(Stdio::piped())
-            // An interrupt from the terminal is for kk alone, which lets its steps end.
+            // A separate process group, so that a terminal interrupt reaches only kk, which lets running steps finish.
             .process_group(0)
             .spawn()
             .map_err(|error| self.lost(&error))
@@ -111,12 +111,12 @@ impl LocalShell {
         let (mut stdin, stdout, stderr) = (child.stdin.take(), child.stdout.take(), child.stderr.take());
         let feed = async {
             while let (Some(chunk), Some(pipe)) = (chunks.recv().await, &mut stdin) {
-                // A script that reads no more says why in its exit status.
+                // If the script stops reading, its exit status says why.
                 if pipe.write_all(&chunk?).await.is_err() {
                     break;
                 }
             }
-            // A framed script is ended when its input closes.
+            // A framed script is terminated when its input closes.
             stdin.take_if(|_| has_input);
             Ok(())
         };
@@ -225,15 +225,15 @@ impl Machine for LocalShell {
     }
 }
 
-/// How a shell ended, and what it printed.
+/// The exit status and output of a shell.
 struct Ended {
     status: ExitStatus,
     stdout: Vec<u8>,
     stderr: Vec<u8>,
 }
 
-/// Feeds a shell and reads what it prints, within the same limits as over SSH. Its standard input stays open until it ends: a
-/// framed script whose input closes earlier is ended with all that it started.
+/// Feeds a shell and reads its output, with the same limits as over SSH. Keeps standard input open until the shell exits, because closing
+/// it terminates a framed script and all its children.
 async fn bounded(mut child: Child, text: &[u8]) -> std::io::Result<Ended> {
     let (mut stdin, pipes) = (child.stdin.take(), (child.stdout.take(), child.stderr.take()));
     let (mut stdout, mut stderr) = (Vec::new(), Vec::new());
@@ -291,7 +291,7 @@ fn read(source: &Path, size: u64, mut sink: Box<dyn Write + Send>) -> std::io::R
     }
 }
 
-/// Writes a file whole or not at all: a program that runs is replaced and not written to.
+/// Writes a file atomically, so that a running binary is replaced instead of overwritten.
 fn write(source: Box<dyn Read + Send>, size: u64, target: &Path) -> std::io::Result<()> {
     if let Some(folder) = target.parent() {
         disk::make_folders(folder, FileAccess::Readable)?;

@@ -1,5 +1,5 @@
-//! What the executor needs of a host: run a script as root, bring bytes there and back. One trait, so that the engine runs over
-//! SSH, over a shell of the machine that kk runs on, and over simulated hosts for large plans.
+//! The executor's interface to a host: run a script as root, upload and download. One trait lets the engine run over SSH, a local shell, or
+//! simulated hosts for large plans.
 
 use std::io::{Read, Write};
 use std::net::IpAddr;
@@ -14,12 +14,12 @@ use super::part::script::RecordPaths;
 use crate::digest::Digest;
 use crate::redact;
 
-/// Variables by which programs find a proxy, with spaces between. Scripts on hosts unset them: a proxy does not lead to the hosts and
-/// the registry of the site, and kubeadm would hand it on to the pods of the control plane.
+/// The proxy variables, separated by spaces. Scripts unset them: a proxy cannot reach the site's hosts and registry, and kubeadm would pass
+/// it on to the control plane pods.
 pub const PROXIES: &str =
     "http_proxy https_proxy ftp_proxy all_proxy no_proxy HTTP_PROXY HTTPS_PROXY FTP_PROXY ALL_PROXY NO_PROXY";
 
-/// Bytes to and from a port.
+/// A byte stream to a port.
 pub trait PortStream: AsyncRead + AsyncWrite + Unpin + Send {}
 
 impl<T: AsyncRead + AsyncWrite + Unpin + Send> PortStream for T {}
@@ -29,23 +29,22 @@ pub trait Machine: Send + Sync {
     /// The host's name in the cluster file.
     fn name(&self) -> &str;
 
-    /// The address at which other hosts of the site reach this one; `None` where there is none that is known.
+    /// Returns the address at which other hosts of the site reach this one, if known.
     fn peer_address(&self) -> Option<IpAddr> {
         None
     }
 
-    /// Connects to a port of the host on the way on which the host itself is reached; `None` where this machine has a way
-    /// of its own to it.
+    /// Connects to a port of the host over the same route as the host connection. Returns `None` if this machine can connect directly.
     fn detour<'a>(&'a self, _port: u16) -> BoxFuture<'a, Result<Option<Box<dyn PortStream>>, MachineError>> {
         Box::pin(async { Ok(None) })
     }
 
-    /// Runs a POSIX shell script as root; it arrives on the shell's standard input and so in no process list. The
-    /// script's own standard input is empty, its locale is C.
+    /// Runs a POSIX shell script as root. The script is sent on the shell's standard input, so it appears in no process list. Its own
+    /// standard input is empty, and its locale is C.
     fn run<'a>(&'a self, script: &'a Script) -> BoxFuture<'a, Result<ScriptOutput, MachineError>>;
 
-    /// Runs a script as root, and writes its standard output to `output` as it arrives. The script reads `input`, if there is one; it
-    /// is then ended by the end of its input alone, and not by a lost connection.
+    /// Runs a script as root and streams its standard output to `output`. If `input` is given, the script reads it and is ended only by the
+    /// end of that input, not by a lost connection.
     fn stream<'a>(
         &'a self,
         _script: &'a Script,
@@ -56,8 +55,8 @@ pub trait Machine: Send + Sync {
         Box::pin(async { Err(MachineError::Stream { host, source }) })
     }
 
-    /// Writes `source` to `path` (root's, mode 0600) on the host, whatever was there before. Fails unless exactly
-    /// `size` bytes arrived.
+    /// Writes `source` to `path` on the host (owner root, mode 0600), replacing any existing file. Fails unless exactly `size` bytes
+    /// arrive.
     fn upload<'a>(
         &'a self,
         source: Box<dyn Read + Send>,
@@ -65,14 +64,13 @@ pub trait Machine: Send + Sync {
         path: &'a str,
     ) -> BoxFuture<'a, Result<(), MachineError>>;
 
-    /// The directory that uploads are in until root takes them to their place, where there is one.
+    /// Returns the directory where uploads wait until root moves them into place, if one is used.
     fn waypoint<'a>(&'a self) -> BoxFuture<'a, Option<&'static str>> {
         Box::pin(async { None })
     }
 
-    /// Writes the file at `path` on the host to `sink`, as it comes and with little of it in memory. Fails unless
-    /// exactly `size` bytes arrived; what `sink` was given by then is the caller's to throw away. Returns the digest of
-    /// what was written.
+    /// Streams the file at `path` on the host to `sink` with little buffering, and returns its digest. Fails unless exactly `size` bytes
+    /// arrive; the caller must then discard what `sink` received.
     fn download<'a>(
         &'a self,
         path: &'a str,
@@ -81,75 +79,73 @@ pub trait Machine: Send + Sync {
     ) -> BoxFuture<'a, Result<Digest, MachineError>>;
 }
 
-/// A shell script and how long it may take.
+/// A shell script with its timeout.
 #[derive(Debug)]
 pub struct Script {
-    /// Secret, because scripts carry the content of files.
+    /// Secret, because scripts contain file contents.
     text: SecretBox<ErasedText>,
     pub timeout: Duration,
 }
 
 impl Script {
-    /// A script that may take this long.
     pub fn new(text: impl Into<String>, timeout: Duration) -> Self {
         Self { text: SecretBox::new(Box::new(ErasedText(text.into()))), timeout }
     }
 
-    /// The text itself. Callers keep it out of logs and messages.
+    /// Returns the script text. Callers must keep it out of logs and messages.
     pub fn expose(&self) -> &str {
         &self.text.expose_secret().0
     }
 
-    /// A script that calls commands which kk has installed, such as kubectl and etcdctl. sudo's own search path
-    /// leaves out their directory on some distributions.
+    /// Creates a script that calls commands installed by kk, such as kubectl and etcdctl. On some distributions, sudo's search path omits
+    /// their directory.
     pub fn calling(text: &str, timeout: Duration) -> Self {
         Self::new(format!("PATH={}\nexport PATH\nunset {PROXIES}\n{text}", RecordPaths::default().path), timeout)
     }
 }
 
-/// A text that is overwritten when it goes. A type of its own, because what `secrecy` has for texts copies them to the size
-/// that they need and overwrites them byte by byte, which for the scripts of hundreds of hosts takes more time than making
-/// them.
+/// A string that is zeroed on drop. The string type of `secrecy` shrinks by copying and zeroes byte by byte, which for hundreds of hosts
+/// takes longer than building the scripts.
 struct ErasedText(String);
 
 impl Zeroize for ErasedText {
     fn zeroize(&mut self) {
         let mut bytes = std::mem::take(&mut self.0).into_bytes();
         bytes.fill(0);
-        // Nobody reads the zeros, and they are to be written all the same.
+        // Keep the compiler from removing the write of zeros that are never read.
         std::hint::black_box(&bytes);
     }
 }
 
-/// More standard output than this is an error of the session.
+/// Maximum standard output. More is a session error.
 pub(super) const LARGEST_STDOUT: usize = 4 << 20;
-/// So much of standard error is kept, from its end.
+/// How much of the end of standard error is kept.
 pub(super) const KEPT_STDERR: usize = 64 << 10;
-/// More standard error than this is an error of the session, although little of it is kept: who writes for ever does not end.
+/// Maximum standard error, although little of it is kept. More is a session error, which stops a script that writes forever.
 pub(super) const LARGEST_STDERR: usize = 16 << 20;
 
-/// What a script printed, bounded, and how it ended.
+/// The bounded output and exit status of a script.
 #[derive(Clone, Debug, Default)]
 pub struct ScriptOutput {
     pub status: i32,
-    /// At most 4 MiB; more is an error of the session.
+    /// At most 4 MiB; more is a session error.
     pub stdout: String,
     /// The last 64 KiB.
     pub stderr: String,
 }
 
 impl ScriptOutput {
-    /// How many lines of a complaint are quoted.
+    /// Maximum number of standard error lines to quote.
     const QUOTED: usize = 40;
 
-    /// What was complained of, as errors and journals may quote it: the last lines, without what looks like a secret.
+    /// Returns the last lines of standard error for errors and journals, with likely secrets redacted.
     pub fn complaint(&self) -> String {
         let lines: Vec<&str> = self.stderr.trim().lines().collect();
         redact::clean(&lines[lines.len().saturating_sub(Self::QUOTED)..].join("\n"))
     }
 }
 
-/// Why a host could not do what was asked. Each carries the host's name.
+/// An error on a host. Every variant has the host's name.
 #[derive(Debug, thiserror::Error)]
 pub enum MachineError {
     #[error("{host}: cannot connect to {address}")]
@@ -163,22 +159,22 @@ pub enum MachineError {
     Login {
         host: String,
         message: String,
-        /// What a person can do about it.
+        /// What the user can do about it.
         hint: Option<String>,
     },
     #[error("{host}: {message}")]
     HostKey { host: String, message: String, hint: Option<String> },
     #[error("{host}: {message}")]
     Sudo { host: String, message: String, hint: Option<String> },
-    /// The jump hosts on the way are not to be found or passed.
+    /// A jump host cannot be resolved or passed.
     #[error("{host}: {message}")]
     Jump {
         host: String,
-        /// With the name of the jump host.
+        /// Includes the name of the jump host.
         message: String,
         hint: Option<String>,
     },
-    /// The cluster file takes the host for the machine on which `kk` runs.
+    /// The cluster file marks the host as local, but `kk` runs on another machine.
     #[error(
         "{host}: the cluster file names this host as the machine where kk runs, and this is another machine: {difference}"
     )]
@@ -208,7 +204,7 @@ impl MachineError {
         crate::printable::chain(self)
     }
 
-    /// What a person can do about it, where something is known.
+    /// Returns a hint for the user, if there is one.
     pub fn hint(&self) -> Option<&str> {
         match self {
             Self::Login { hint, .. }
@@ -224,12 +220,12 @@ impl MachineError {
     }
 }
 
-/// Puts on record what was asked of a host, how long it took and how it ended.
+/// Logs a call to a host with its duration and outcome.
 pub(super) fn log_call(host: &str, call: &str, begun: Instant, end: &str) {
     log::debug!("{host}: {call}, {:.3} s: {end}", begun.elapsed().as_secs_f64());
 }
 
-/// Puts on record how long a script took on a host and how it ended.
+/// Logs the duration and outcome of a script on a host.
 pub(super) fn log_script(host: &str, begun: Instant, outcome: &Result<ScriptOutput, MachineError>) {
     let end = match outcome {
         Ok(ScriptOutput { status: 0, .. }) => "done".to_owned(),

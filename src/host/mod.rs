@@ -1,4 +1,4 @@
-//! One machine, over SSH or by its own shell: how it is reached, what it is, and the primitives that steps are made of.
+//! One host, over SSH or a local shell: its connection, its facts, and the primitives that steps are made of.
 
 pub mod facts;
 mod frame;

@@ -1,16 +1,16 @@
-//! One function for each form in which a value reaches a host. Whatever the value holds, the host's shell, systemd, a reader of
-//! TOML or YAML, or HAProxy reads that value back, and nothing else.
+//! Quoting functions for each format in which a value reaches a host: shell, systemd, TOML, YAML and HAProxy. The consumer reads back
+//! exactly the original value, whatever it contains.
 //!
-//! No form can hold a zero byte: whoever reads cluster files, inventories and answers of hosts refuses it.
+//! No format can represent a NUL byte, so the readers of cluster files, inventories and host output reject it.
 
 use std::fmt::{self, Write as _};
 
-/// A text as one word of a POSIX shell.
+/// Quotes text as one POSIX shell word.
 pub fn quote(text: &str) -> String {
     QuotedWord(text).to_string()
 }
 
-/// The same, written where it belongs.
+/// Like [`quote`], but for writing directly into a formatter.
 pub struct QuotedWord<'a>(pub &'a str);
 
 impl fmt::Display for QuotedWord<'_> {
@@ -26,19 +26,18 @@ impl fmt::Display for QuotedWord<'_> {
     }
 }
 
-/// Several texts as words of a POSIX shell, with a space between them.
+/// Quotes several texts as POSIX shell words, separated by spaces.
 pub fn quote_all<T: AsRef<str>>(texts: impl IntoIterator<Item = T>) -> String {
     let words: Vec<String> = texts.into_iter().map(|text| quote(text.as_ref())).collect();
     words.join(" ")
 }
 
-/// A text as one word of a command line of systemd (systemd.service, "Command lines"): specifiers and variables mean nothing
-/// in it.
+/// Quotes text as one word of a systemd command line (systemd.service, "Command lines"), without specifier or variable expansion.
 pub fn unit_word(text: &str) -> String {
     format!("\"{}\"", unit_escaped(text).replace('$', "$$"))
 }
 
-/// What stands between the quotes of a word of systemd (systemd.syntax, "Quoting"), where variables are not replaced.
+/// Escapes text for use between the quotes of a systemd word (systemd.syntax, "Quoting"), in settings that do not expand variables.
 pub fn unit_escaped(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for letter in text.chars() {
@@ -53,14 +52,14 @@ pub fn unit_escaped(text: &str) -> String {
     out
 }
 
-/// A text as a string of TOML, which is one of YAML and JSON too.
+/// Quotes text as a TOML string, which is also valid YAML and JSON.
 pub fn string_literal(text: &str) -> String {
-    // A text can always be written.
+    // Serializing a string cannot fail.
     printable(&serde_json::to_string(text).unwrap_or_default())
 }
 
-/// JSON, with escapes for the letters that JSON lets stand and others do not: YAML breaks lines at some of them, TOML refuses
-/// some. They stand in strings alone.
+/// Escapes the characters that JSON allows but other formats do not: YAML treats some as line breaks, and TOML rejects some. In JSON they
+/// occur only in strings.
 pub fn printable(json: &str) -> String {
     let mut out = String::with_capacity(json.len());
     for letter in json.chars() {
@@ -74,7 +73,7 @@ pub fn printable(json: &str) -> String {
     out
 }
 
-/// A text as a scalar of YAML that is read as that text: bare where it is simple, and otherwise in quotes.
+/// Formats text as a YAML string: plain if it is simple, and quoted otherwise.
 pub fn yaml_scalar(text: &str) -> String {
     let begins = text.starts_with(|letter: char| letter.is_ascii_alphanumeric() || letter == '/');
     match begins && is_simple(text) && !is_of_another_type(text) {
@@ -83,29 +82,29 @@ pub fn yaml_scalar(text: &str) -> String {
     }
 }
 
-/// Whether none of its letters means anything to any of the forms, wherever in a word the text stands.
+/// Whether text has no character that is special in any of the formats, at any position in a word.
 pub fn is_simple(text: &str) -> bool {
     let simple = |byte: u8| byte.is_ascii_alphanumeric() || b"-_./:@+=,".contains(&byte);
     !text.is_empty() && text.bytes().all(simple) && !text.ends_with(':')
 }
 
-/// Whether a reader of YAML (1.1 or 1.2) may take this for a number, a switch, a time or nothing at all.
+/// Whether a YAML 1.1 or 1.2 parser may read this as a number, boolean, timestamp or null.
 fn is_of_another_type(text: &str) -> bool {
     let lower = text.to_ascii_lowercase();
     let words = ["true", "false", "yes", "no", "on", "off", "y", "n", "null"];
     words.contains(&lower.as_str())
         || text.replace('_', "").parse::<f64>().is_ok()
         || ["0x", "0o", "0b"].iter().any(|prefix| lower.starts_with(prefix))
-        // Numbers to the base of 60, dates and times.
+        // Base-60 numbers, dates and times.
         || text.bytes().all(|byte| byte.is_ascii_digit() || b"-_.:+,TZtz".contains(&byte))
 }
 
-/// A text as one word of HAProxy's configuration (its manual, 2.2. "Quoting and escaping").
+/// Quotes text as one word of an HAProxy configuration (HAProxy manual, 2.2. "Quoting and escaping").
 pub fn haproxy_word(text: &str) -> String {
     if is_simple(text) { text.to_owned() } else { format!("\"{}\"", haproxy_escaped(text)) }
 }
 
-/// What stands between the double quotes of such a word.
+/// Escapes text for use between the double quotes of an HAProxy word.
 pub fn haproxy_escaped(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for letter in text.chars() {
@@ -118,7 +117,7 @@ pub fn haproxy_escaped(text: &str) -> String {
     out
 }
 
-/// `\x0a` for each byte of the letter.
+/// Appends an escape such as `\x0a` for each byte of the character.
 fn escape_bytes(letter: char, out: &mut String) {
     for byte in letter.encode_utf8(&mut [0; 4]).bytes() {
         let _ = write!(out, "\\x{byte:02x}");

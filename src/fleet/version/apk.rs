@@ -2,8 +2,8 @@
 
 use std::cmp::Ordering;
 
-/// What stands at a place of a version. Where two versions differ in that, the later kind belongs to the newer one: `1.2_rc1` is
-/// older than `1.2`, and `1.2` is older than `1.2-r0`.
+/// The kind of a version part. If two versions differ in kind at a position, the later variant is newer: `1.2_rc1` is older than `1.2`,
+/// which is older than `1.2-r0`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum ApkPartKind {
     /// `_alpha`, `_beta`, `_pre`, `_rc`
@@ -22,7 +22,7 @@ pub(super) type ApkPart = (ApkPartKind, i128);
 const BEFORE: [&str; 4] = ["alpha", "beta", "pre", "rc"];
 const AFTER: [&str; 5] = ["cvs", "svn", "git", "hg", "p"];
 
-/// The parts of a version; `None` for what is none.
+/// Splits a version into parts. Returns `None` if it is invalid.
 pub(super) fn parts(version: &str) -> Option<Vec<ApkPart>> {
     let mut parts = Vec::new();
     let mut rest = version;
@@ -31,7 +31,7 @@ pub(super) fn parts(version: &str) -> Option<Vec<ApkPart>> {
     while let Some(after) = rest.strip_prefix('.') {
         rest = after;
         let digits = digits(&mut rest)?;
-        // As behind a decimal point: 1.05 is older than 1.1, and 1.0 than 1.05.
+        // A leading zero compares like a decimal fraction: 1.0 is older than 1.05, which is older than 1.1.
         let significant = digits.trim_start_matches('0');
         if significant.len() < digits.len() {
             parts.push((ApkPartKind::Number, -((digits.len() - significant.len()) as i128)));
@@ -76,7 +76,7 @@ fn suffix(rest: &mut &str) -> Option<ApkPart> {
     Some(part)
 }
 
-/// The digits with which the text begins, if it does.
+/// Consumes and returns the leading digits, if any.
 fn digits<'a>(rest: &mut &'a str) -> Option<&'a str> {
     let end = rest.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(rest.len());
     let (digits, after) = rest.split_at(end);

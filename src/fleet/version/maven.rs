@@ -1,19 +1,19 @@
-//! Versions of Java's packages, as the POM reference of Maven orders them ("Version Order Specification").
+//! Orders Java package versions as in Maven's POM reference ("Version Order Specification").
 
 use std::cmp::Ordering;
 
-/// What a version consists of, between dots, hyphens, and changes from digits to letters or back.
+/// A version token, delimited by dots, hyphens, and transitions between digits and letters.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Item {
     Number {
         value: u128,
-        /// A hyphen stands before it, or a change from letters.
+        /// Preceded by a hyphen or by a transition from letters.
         hyphen: bool,
     },
     Word(String),
 }
 
-/// Words with a meaning, the oldest first; an empty one is a release. All others are newer, in alphabetical order.
+/// The known qualifiers, oldest first; the empty one is a release. All others are newer and sort alphabetically.
 const WORDS: [&str; 7] = ["alpha", "beta", "milestone", "rc", "snapshot", "", "sp"];
 
 pub(super) fn compare(one: &str, other: &str) -> Ordering {
@@ -52,7 +52,7 @@ impl Item {
         }
     }
 
-    /// Whether it says nothing at the end of a version: 1.0 is 1, and so is 1-final.
+    /// Whether the token has no effect at the end of a version: 1.0 and 1-final both equal 1.
     fn is_nothing(&self) -> bool {
         self.compare_with_nothing().is_eq()
     }
@@ -85,7 +85,7 @@ fn items(version: &str) -> Vec<Item> {
     items
 }
 
-/// Takes away what says nothing at the end; the first item stays.
+/// Removes trailing tokens that have no effect, except the first token.
 fn trim(items: &mut Vec<Item>) {
     while items.len() > 1 && items.last().is_some_and(Item::is_nothing) {
         items.pop();
@@ -108,7 +108,7 @@ fn item(run: &str, hyphen: bool, before_digits: bool) -> Item {
     Item::Word(word.to_owned())
 }
 
-/// Digits and what is none, apart.
+/// Splits text into runs of digits and non-digits.
 fn runs(part: &str) -> Vec<&str> {
     let mut runs = Vec::new();
     let mut start = 0;

@@ -23,10 +23,10 @@ use std::str::FromStr;
 /// The prefix of a version whose epoch is not known. It compares as if it had the epoch of the other version.
 pub const ANY_EPOCH: &str = "*:";
 
-/// Only this many versions are sorted.
+/// Maximum number of versions to sort.
 const MOST_SORTED: usize = 10_000;
 
-/// Compares versions as the manager of these packages does.
+/// The version ordering of a package manager.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum VersionOrder {
     Deb,
@@ -39,7 +39,7 @@ pub enum VersionOrder {
 }
 
 impl VersionOrder {
-    /// The order of a type of package URLs.
+    /// Returns the ordering for a package URL type.
     pub fn of(kind: &str) -> Self {
         match kind {
             "deb" => Self::Deb,
@@ -67,12 +67,12 @@ impl VersionOrder {
         compared.unwrap_or_else(|| plain::compare(one, other))
     }
 
-    /// Whether its versions end with the number of a build: `3.0.11-1~deb12u2`, `1.2.3-r0`.
+    /// Whether versions end with a build number: `3.0.11-1~deb12u2`, `1.2.3-r0`.
     fn has_builds(self) -> bool {
         matches!(self, Self::Deb | Self::Rpm | Self::Apk)
     }
 
-    /// A version without the number of its build.
+    /// Strips the build number from a version.
     pub fn without_build(self, version: &str) -> &str {
         match version.rsplit_once('-') {
             Some((upstream, _)) if self.has_builds() => upstream,
@@ -80,7 +80,7 @@ impl VersionOrder {
         }
     }
 
-    /// Aligns the epoch of a package's version with `limit`: people leave out epochs, and write `5.2` for `1:5.2-3`.
+    /// Aligns the epoch of a package's version with `limit`. Users omit epochs and write `5.2` for `1:5.2-3`.
     pub fn as_in<'a>(self, version: &'a str, limit: &str) -> Cow<'a, str> {
         match (version.strip_prefix(ANY_EPOCH), epoch(version), epoch(limit)) {
             (Some(rest), _, Some((epoch, _))) => format!("{epoch}:{rest}").into(),
@@ -90,7 +90,7 @@ impl VersionOrder {
         }
     }
 
-    /// Whether a version has a place in the order. `(devel)`, `UNKNOWN` and `${project.version}` have none.
+    /// Whether a version can be ordered. `(devel)`, `UNKNOWN` and `${project.version}` cannot.
     pub fn is_comparable(self, version: &str) -> bool {
         let version = version.trim().trim_start_matches("go").trim_start_matches(['v', 'V']);
         version.starts_with(|first: char| first.is_ascii_digit()) || self == Self::Rpm && !version.is_empty()
@@ -112,13 +112,13 @@ impl VersionOrder {
     }
 }
 
-/// Epoch and rest of `1:5.2-3`.
+/// Splits a version such as `1:5.2-3` into the epoch and the rest.
 pub(super) fn epoch(version: &str) -> Option<(&str, &str)> {
     let (epoch, rest) = version.split_once(':')?;
     (!epoch.is_empty() && epoch.bytes().all(|byte| byte.is_ascii_digit())).then_some((epoch, rest))
 }
 
-/// `None` where one of them cannot be read.
+/// Returns `None` if either version cannot be parsed.
 fn parsed<T>(
     one: &str,
     other: &str,

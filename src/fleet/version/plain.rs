@@ -1,8 +1,8 @@
-//! Versions that follow no rule that is known: numbers are compared as numbers, and `1.0-rc1` is older than `1.0`.
+//! Orders versions of an unknown scheme: numbers compare numerically, and `1.0-rc1` is older than `1.0`.
 
 use std::cmp::Ordering;
 
-/// Words of versions that come before the release.
+/// Words that mark a prerelease.
 const BEFORE: [&str; 8] = ["alpha", "beta", "dev", "milestone", "pre", "preview", "rc", "snapshot"];
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

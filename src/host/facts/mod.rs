@@ -1,4 +1,4 @@
-//! What a host is, in one round trip.
+//! Gathers facts about a host in one round trip.
 
 mod parse;
 
@@ -12,13 +12,13 @@ use super::part::BundleFile;
 use super::{Machine, MachineError, Script};
 pub use parse::parse;
 
-/// The script that prints the facts; [`parse`] reads what it prints.
+/// The script that prints the facts; [`parse`] reads its output.
 pub const SCRIPT: &str = include_str!("script.sh");
 
-/// How long the script may take on a slow host.
+/// Timeout for the script, generous enough for a slow host.
 const LIMIT: Duration = Duration::from_secs(60);
 
-/// What is known of a host. What a host did not say is empty, zero or `None`.
+/// The facts about a host. Anything that the host did not report is empty, zero or `None`.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Facts {
     /// As the Go toolchain names it: `amd64`, `arm64`; others as the kernel names them.
@@ -27,13 +27,13 @@ pub struct Facts {
     pub system: String,
     pub kernel: String,
     pub hostname: String,
-    /// Whether the host can resolve its own name; `None` where that cannot be asked.
+    /// Whether the host can resolve its own name; `None` if that cannot be checked.
     pub resolves: Option<bool>,
     pub os: Os,
     pub machine_id: String,
     pub product_uuid: String,
     pub cpus: u32,
-    /// Those of x86-64-v2 that the CPU has, and `fpu`. Empty on other architectures.
+    /// The x86-64-v2 flags that the CPU has, plus `fpu`. Empty on other architectures.
     #[serde(skip)]
     pub cpu_flags: BTreeSet<String>,
     /// Major and minor version.
@@ -46,10 +46,10 @@ pub struct Facts {
     /// Swap areas in use.
     pub swap: Vec<Swap>,
     pub mounts: Vec<Mount>,
-    /// The directory that uploads are in until root takes them to their place, where there is one.
+    /// The directory where uploads wait until root moves them into place, if one is used.
     #[serde(skip)]
     pub waypoint: Option<String>,
-    /// Directory → where it leads, for directories of ours that are links or lie behind one.
+    /// Directory → resolved path, for kk's directories that are symlinks or are under one.
     pub links: BTreeMap<String, String>,
     pub listening: Vec<Listener>,
     pub addresses: Vec<InterfaceAddress>,
@@ -57,11 +57,11 @@ pub struct Facts {
     pub default_interface: Option<String>,
     /// The interface of the default route for IPv6.
     pub default_interface_ipv6: Option<String>,
-    /// Those of `/etc/resolv.conf`.
+    /// The name servers in `/etc/resolv.conf`.
     pub nameservers: Vec<String>,
-    /// Those that systemd-resolved asks.
+    /// The upstream name servers of systemd-resolved.
     pub resolved_nameservers: Vec<String>,
-    /// 1 or 2; 0 where the host did not say.
+    /// The cgroup version: 1 or 2, or 0 if unknown.
     pub cgroup: u8,
     pub controllers: BTreeSet<String>,
     /// Feature → whether the kernel has it: `overlay`, `bridge-netfilter`, `conntrack`, `vxlan`, `iptables-nat`, `nftables`, `ipvs`.
@@ -73,13 +73,13 @@ pub struct Facts {
     #[serde(skip)]
     pub sysctls: Vec<SysctlLine>,
     pub ip_forward: bool,
-    /// Those of the commands asked for that are there.
+    /// The commands that the script looked for and found.
     pub commands: BTreeSet<String>,
-    /// State of systemd such as `running`; `None` where the host does not run it.
+    /// The systemd state, such as `running`; `None` if the host does not run systemd.
     pub systemd: Option<String>,
-    /// Units of runtimes, clusters and firewalls that are there.
+    /// The existing units of runtimes, clusters and firewalls.
     pub units: Vec<UnitFact>,
-    /// ufw is switched on.
+    /// ufw is enabled.
     pub ufw: bool,
     /// An input or forward chain of nftables drops by default.
     #[serde(skip)]
@@ -95,61 +95,60 @@ pub struct Facts {
     /// `/etc/selinux/config` says `enforcing`.
     #[serde(skip)]
     pub selinux_enforces_at_boot: bool,
-    /// kk has brought something to this host and has not been removed from it. An operating system that it has prepared
-    /// does not count: what runs there is still somebody else's.
+    /// kk has installed something on this host and has not been removed. Preparing the operating system does not count, because the
+    /// software that runs there is still not kk's.
     pub kk: bool,
     /// Units that kk has started.
     pub kk_units: BTreeSet<String>,
-    /// A script of kk's is at work there, such as one that a killed run has left behind.
+    /// A kk script is running on the host, for example one left by a killed run.
     pub busy: bool,
-    /// A removal has begun there and has not ended.
+    /// A removal has started on the host and has not finished.
     pub clearing: Option<Clearing>,
-    /// kk has made a node of this host.
+    /// kk has made this host a node.
     pub joined: bool,
-    /// Release of the kubelet on a host of which kk has made a node, with its `v`.
+    /// The kubelet version with its `v`, if kk made this host a node.
     pub kubelet: Option<String>,
-    /// What the kubelet of such a host runs with.
+    /// The kubelet settings of such a node.
     #[serde(skip)]
     pub kubelet_settings: KubeletSettings,
-    /// Settings that programs of kk have had there since they began, by the field of the cluster file that they come from.
+    /// The settings that kk's components on the host were first started with, keyed by cluster file field.
     #[serde(skip)]
     pub made_with: BTreeMap<String, String>,
     /// kubeadm has written the kubelet's credentials.
     pub kubelet_conf: bool,
     /// kubeadm has written the administrator's credentials.
     pub admin_conf: bool,
-    /// The node had Docker when it was adopted, and has not left it since.
+    /// The node used Docker when it was adopted, and still does.
     pub docker_adopted: bool,
-    /// `/var/lib/etcd` holds a member's data.
+    /// `/var/lib/etcd` contains a member's data.
     pub etcd_data: bool,
-    /// kk has made a member of etcd of this host, and all members were healthy then.
+    /// kk has made this host an etcd member, and all members were healthy at that time.
     pub etcd_member: bool,
-    /// Version of the etcd that runs on a host of which kk has made a member, without a `v`; where none runs, of the one that
-    /// is installed.
+    /// The running etcd version without a `v`, if kk made this host a member. If etcd is not running, the installed version.
     pub etcd_version: Option<String>,
     /// Files in `/etc/cni/net.d`.
     pub cni: Vec<String>,
-    /// The API server that the kubelet asks.
+    /// The API server that the kubelet connects to.
     pub cluster: Option<String>,
-    /// Data directories that an installation would use; asked for only before one.
+    /// The data directories that an installation would use. Gathered only before an installation.
     #[serde(skip)]
     pub data_folders: Vec<DataFolder>,
-    /// What it lacks and gets; `None` where packages were not asked for, or nothing is missing.
+    /// The packages to install; `None` if packages were not checked or none is missing.
     #[serde(skip)]
     pub packages: Option<MissingPackages>,
-    /// Who has the endpoint's virtual IP; asked for only before an installation, and only while no host of the cluster has it.
+    /// The owner of the endpoint's virtual IP. Gathered only before an installation, and only while no cluster host has it.
     #[serde(skip)]
     pub neighbour: Option<Neighbour>,
-    /// Seconds that the disk of etcd's data directory takes to write a few bytes through; measured only where that is asked for.
+    /// Seconds for a small synchronous write to the disk of etcd's data directory. Measured only on request.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sync_seconds: Option<f64>,
     pub belongs: ClusterOfHost,
-    /// The lease of the host, where that was asked for in the same breath.
+    /// The host's lease, if it was queried in the same round trip.
     #[serde(skip)]
     pub lease: Option<Lease>,
     /// Seconds by which the host's clock is ahead of the operator's.
     pub clock_ahead: Option<f64>,
-    /// The host's clock when the script began and when it ended, in seconds since 1970.
+    /// The host's clock at the start and end of the script, in Unix seconds.
     #[serde(skip)]
     pub clock: (Option<f64>, Option<f64>),
 }
@@ -179,23 +178,23 @@ impl Facts {
         Some((numbers.next()??, numbers.next()??))
     }
 
-    /// The addresses of the host by which others may reach it.
+    /// Returns the addresses at which other hosts may reach this one.
     pub fn outer_addresses(&self) -> impl Iterator<Item = &InterfaceAddress> {
         let inner = |name: &str| name == "lo" || INNER.iter().any(|prefix| name.starts_with(prefix));
         self.addresses.iter().filter(move |found| !inner(&found.interface) && !found.address.starts_with("fe80:"))
     }
 }
 
-/// Who has an address that should be free.
+/// What was found for an address that should be unused.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Neighbour {
-    /// Another machine, with this hardware address.
+    /// Another machine has it, with this MAC address.
     Machine(String),
     /// It is in another network, behind this router.
     Router(String),
 }
 
-/// Packages of its operating system that a host gets from the bundle.
+/// The OS packages that a host gets from the bundle.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MissingPackages {
     /// Names, as its package manager knows them.
@@ -204,16 +203,16 @@ pub struct MissingPackages {
     pub source: BundleFile,
 }
 
-/// What the kubelet of a node runs with.
+/// The kubelet settings of a node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct KubeletSettings {
     /// `/var/lib/kubelet/config.yaml`.
     pub config: String,
     /// `/var/lib/kubelet/kubeadm-flags.env`.
     pub flags: String,
-    /// A change of them was cut off.
+    /// A change of these settings was interrupted.
     pub unsettled: bool,
-    /// kube-proxy has left the addresses of IPVS there, or uses them.
+    /// The node has IPVS addresses that kube-proxy uses or left behind.
     pub ipvs: bool,
 }
 
@@ -222,9 +221,9 @@ pub struct KubeletSettings {
 pub struct ClusterOfHost {
     /// The name of the cluster for which kk has changed the host.
     pub cluster: Option<String>,
-    /// The site from which it did so, by a name that its directory and all copies of it share.
+    /// The site that made the change, by an ID that all copies of the site directory share.
     pub site: Option<String>,
-    /// Digests of the authorities of Kubernetes and etcd that the host trusts.
+    /// Digests of the Kubernetes and etcd CAs that the host trusts.
     pub authorities: BTreeSet<String>,
 }
 
@@ -239,7 +238,7 @@ pub enum Clearing {
 }
 
 impl Clearing {
-    /// How it is written down on the host, and the last word of the command.
+    /// Returns the last word of the command, which is also recorded on the host.
     pub fn word(self) -> &'static str {
         match self {
             Self::Cluster => "cluster",
@@ -263,16 +262,16 @@ pub struct Os {
     pub name: String,
 }
 
-/// A directory in which a program that kk installs keeps its data.
+/// The data directory of a component that kk installs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DataFolder {
-    /// Where the cluster file names it: `spec.etcd.dataDir`.
+    /// The cluster file field that sets it: `spec.etcd.dataDir`.
     pub field: &'static str,
-    /// Where it leads, whether it is there or not.
+    /// The resolved path, which need not exist.
     pub real: String,
-    /// The first names in it, where something there is not kk's.
+    /// The first few entries, if the directory contains anything that is not kk's.
     pub holds: Vec<String>,
-    /// A program that kk has installed has its data there.
+    /// A component that kk installed keeps its data there.
     pub in_use: bool,
 }
 
@@ -293,20 +292,20 @@ pub struct Swap {
     pub size: u64,
 }
 
-/// A mounted file system that holds files.
+/// A mounted file system that stores files.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Mount {
     pub path: String,
     /// Bytes.
     pub size: u64,
-    /// Bytes that are free for use.
+    /// Available bytes.
     pub free: u64,
 }
 
-/// A TCP socket that waits for connections.
+/// A listening TCP socket.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Listener {
-    /// `0.0.0.0`, `*`, `[::]`, `127.0.0.1`; empty where only the port is known.
+    /// `0.0.0.0`, `*`, `[::]`, `127.0.0.1`; empty if only the port is known.
     pub address: String,
     pub port: u16,
     /// Name of the process, at most 15 bytes.
@@ -317,7 +316,7 @@ pub struct Listener {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct InterfaceAddress {
     pub interface: String,
-    /// Without the length of its prefix.
+    /// Without the prefix length.
     pub address: String,
 }
 
@@ -326,7 +325,7 @@ pub struct InterfaceAddress {
 #[serde(rename_all = "kebab-case")]
 pub enum Feature {
     Present,
-    /// As a module that is not loaded.
+    /// Available as a module that is not loaded.
     Loadable,
     Missing,
 }
@@ -347,18 +346,18 @@ impl Facts {
         !self.swap.is_empty()
     }
 
-    /// The mount that a directory is on, whether the directory is there or not.
+    /// Returns the mount that a directory is on. The directory need not exist.
     pub fn mount_of(&self, folder: &str) -> Option<&Mount> {
         let followed = self.follow(folder);
         let holds = |mount: &&Mount| {
             let path = mount.path.trim_end_matches('/');
             followed.strip_prefix(path).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
         };
-        // Of two mounts at one place, the later hides the earlier.
+        // Of two mounts at the same path, the later hides the earlier.
         self.mounts.iter().filter(holds).max_by_key(|mount| mount.path.trim_end_matches('/').len())
     }
 
-    /// The unit of this name, if it is there.
+    /// Returns the unit with this name, if it exists.
     pub fn unit(&self, name: &str) -> Option<&UnitFact> {
         self.units.iter().find(|unit| unit.name == name)
     }
@@ -379,12 +378,12 @@ impl Facts {
     }
 }
 
-/// Asks a host.
+/// Gathers the facts of a host.
 pub async fn gather(machine: &dyn Machine) -> Result<Facts, MachineError> {
     gather_behind("", machine).await
 }
 
-/// The facts of a host, behind a script that does something with its lease, in one round trip.
+/// Runs the `lease` script and then gathers the facts, in one round trip.
 pub async fn gather_behind(lease: &str, machine: &dyn Machine) -> Result<Facts, MachineError> {
     let before = now();
     let output = machine.run(&Script::new(format!("{lease}\n{SCRIPT}"), LIMIT)).await?;
@@ -398,7 +397,7 @@ pub async fn gather_behind(lease: &str, machine: &dyn Machine) -> Result<Facts, 
             message: format!("the host did not report its system: {}", output.complaint()),
         });
     }
-    // Both middles are the same moment if the ways to and from the host take equally long.
+    // The two midpoints are the same instant if the latency is equal in both directions.
     if let (Some(start), Some(end)) = facts.clock {
         facts.clock_ahead = Some((start + end) / 2.0 - (before + after) / 2.0);
     }
@@ -419,7 +418,7 @@ mod tests {
     use super::*;
     use crate::host::ScriptOutput;
 
-    /// A host whose clock is so many seconds ahead, and which takes its time to answer.
+    /// A slow host whose clock is this many seconds ahead.
     struct Ahead(f64);
 
     impl Machine for Ahead {
@@ -469,7 +468,7 @@ mod tests {
         }
     }
 
-    /// What the script's own lines about kk print where these files are in kk's directory.
+    /// Returns the output of the script's kk section with these files in kk's directory.
     fn told_with(files: &[&str]) -> String {
         let folder = tempfile::tempdir().unwrap();
         for file in files {

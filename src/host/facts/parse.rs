@@ -1,16 +1,16 @@
-//! Reads what the script printed. Everything in it comes from the host and may be anything.
+//! Parses the script's output, which comes from the host and is untrusted.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 
 use super::{Clearing, Facts, Feature, InterfaceAddress, Listener, Mount, Swap, SysctlLine, UnitFact};
 
-/// Longer values are cut.
+/// Longer values are truncated.
 const LONGEST_VALUE: usize = 1024;
-/// Longer lists are cut.
+/// Longer lists are truncated.
 const LONGEST_LIST: usize = 4096;
 
-/// Reads `key=value` lines. Unknown keys and lines that cannot be read are passed over.
+/// Parses `key=value` lines. Ignores unknown keys and malformed lines.
 pub fn parse(text: &str) -> Facts {
     let mut facts = Facts::default();
     let mut unit = PartialUnit::default();
@@ -159,7 +159,7 @@ fn read(facts: &mut Facts, key: &str, value: String) {
     }
 }
 
-/// A unit's properties come on lines of their own, units apart by an empty line.
+/// A unit being parsed. Each property is on its own line, and an empty line separates units.
 #[derive(Default)]
 struct PartialUnit {
     name: String,
@@ -227,13 +227,13 @@ fn listener(line: &str) -> Option<Listener> {
     Some(Listener { address: address.to_string(), port, process })
 }
 
-/// Without control characters: values end up in messages on a terminal.
+/// Strips control characters, because values appear in terminal messages.
 fn clean(value: &str) -> String {
     let characters = value.chars().map(|character| if character == '\t' { ' ' } else { character });
     characters.filter(|character| !character.is_control()).take(LONGEST_VALUE).collect::<String>().trim().to_string()
 }
 
-/// A file in base64; nothing where it is not whole, as the script cuts it at 64 KiB.
+/// Decodes a base64 file. Empty if it may be truncated: the script sends at most 64 KiB.
 fn file(value: &str) -> String {
     let bytes = STANDARD.decode(value).ok().filter(|bytes| bytes.len() < 64 << 10);
     bytes.and_then(|bytes| String::from_utf8(bytes).ok()).unwrap_or_default()
@@ -248,7 +248,7 @@ fn kib(value: &str) -> u64 {
     value.parse::<u64>().unwrap_or(0).saturating_mul(1024)
 }
 
-/// `1700000000.123456789`; the fraction may be missing, or be the letter N of a `date` that knows none.
+/// Parses `1700000000.123456789`. The fraction may be missing, or a literal N if `date` lacks nanoseconds.
 fn seconds(value: &str) -> Option<f64> {
     let (whole, fraction) = value.split_once('.').unwrap_or((value, ""));
     let whole: u32 = whole.parse().ok()?;

@@ -30,7 +30,7 @@ fn done(shell: &str, run: &Path, action: LeaseAction, id: &str) -> Lease {
     parse(&String::from_utf8(output.stdout).unwrap()).unwrap()
 }
 
-/// Makes the lease one that was renewed so many seconds earlier.
+/// Moves the last renewal of the lease back by this many seconds.
 fn wait(run: &Path, seconds: u64) {
     let file = run.join("lease");
     let text = std::fs::read_to_string(&file).unwrap();
@@ -113,7 +113,7 @@ fn who_ended_before_changing_anything_bars_nobody_for_long() {
         assert!(matches!(done(shell, run, LeaseAction::Take, "bob"), Lease::Held(_)));
         wait(run, KILLED.as_secs());
         assert_eq!(done(shell, run, LeaseAction::Take, "bob"), Lease::Own);
-        // What a killed run has begun to change stays so in the runs that follow it.
+        // The mark that a killed run made changes persists in later runs.
         done(shell, run, LeaseAction::Renew { changes: true }, "bob");
         done(shell, run, LeaseAction::Take, "bob");
         wait(run, KILLED.as_secs());
@@ -128,7 +128,7 @@ fn a_restart_of_the_host_frees_it_until_the_run_renews_it() {
         std::fs::remove_dir_all(run).unwrap();
         assert_eq!(done(shell, run, LeaseAction::Renew { changes: true }, "ann"), Lease::Own);
         assert!(matches!(done(shell, run, LeaseAction::Take, "bob"), Lease::Held(_)));
-        // Where the directory outlives a restart, the host has run for less time than the lease says.
+        // If the directory survives a reboot, the host's uptime is less than the lease records.
         let file = run.join("lease");
         let text = std::fs::read_to_string(&file).unwrap();
         std::fs::write(&file, text.replace("renewed=", "renewed=99")).unwrap();

@@ -1,14 +1,13 @@
-//! Files and directories that must not be there.
+//! Files and directories that must not exist.
 
 use std::fmt::Write as _;
 
 use super::Absent;
 use crate::host::QuotedWord;
 
-/// Functions that remove what is `kk`'s and leave what others have mounted inside. Commands that remove begin with them.
+/// Shell functions that remove `kk`'s files and leave foreign mounts alone. Commands that remove files start with them.
 ///
-/// A mount point cannot be removed from inside; it is as good as absent when it is empty. Mounts further down are left
-/// alone: their data is not ours.
+/// A mount point cannot be removed, so it counts as absent once it is empty. Nested mounts are left alone, because their data is not ours.
 pub const REMOVE: &str = include_str!("remove.sh");
 
 impl Absent {

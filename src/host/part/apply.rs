@@ -1,4 +1,4 @@
-//! The script that makes a step hold, and what it says.
+//! Builds the script that applies a step, and parses its output.
 
 use std::fmt::Write as _;
 use std::time::Duration;
@@ -10,24 +10,23 @@ use super::script::{CALL, RecordPaths, ResultMarker, results, wrap};
 use super::{BundleFile, Part};
 use crate::host::{QuotedWord, Step};
 
-/// How long a script waits at least for the lock of the host, in seconds: what a killed run left behind may still be
-/// at work there.
+/// Minimum time in seconds to wait for the host lock. A script from a killed run may still be running.
 const LOCK_SECONDS: u64 = 300;
 
-/// What an application did to one part.
+/// The result of applying one part.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PartOutcome {
-    /// It held by the time the script came to it.
+    /// The part was already in the desired state when the script reached it.
     Held,
     Changed,
-    /// It could not be made to hold; the script stopped there. The exit status of what failed.
+    /// The part failed with this exit status, and the script stopped.
     Failed(i32),
 }
 
-/// A script that makes the differing parts hold, in their order, and stops at the first that it cannot.
+/// Returns a script that applies the differing parts in order and stops at the first failure.
 ///
-/// It takes the host's lock and looks at each part again then: what a killed run left at work may have done it
-/// meanwhile. Commands and units behind the first differing part are looked at too, since they may depend on it.
+/// The script takes the host lock and then checks each part again, because a script from a killed run may have applied it in the meantime.
+/// It also checks the commands and units after the first differing part, which may depend on it.
 pub fn apply_script(step: &Step, differing: &[usize], places: &RecordPaths, marker: &ResultMarker) -> String {
     let first = differing.iter().copied().min().unwrap_or(0);
     let chosen: Vec<usize> = (0..step.parts.len())
@@ -68,8 +67,8 @@ kk_log=$kk_run/apply.log
     );
 }
 
-/// Ends here where the lease of the host is another run's by now, or was broken: this one may have been cut off for a while. After
-/// a restart of the host there is none until the run renews it.
+/// Exits if another run has taken or broken the host's lease, which can happen while this run is disconnected. After a reboot the host has
+/// no lease until the run renews it.
 fn own(places: &RecordPaths, body: &mut String) {
     if places.lease.is_empty() {
         return;
@@ -83,8 +82,8 @@ fn own(places: &RecordPaths, body: &mut String) {
     );
 }
 
-/// Forgets that units were started behind a part that they may read: what changes it is to restart them, also when the
-/// run is killed between the two.
+/// Clears the start records of later units before changing a part that they may read. They are then restarted even if the run is killed in
+/// between.
 fn forget_starts(parts: &[Part], body: &mut String) {
     let Some(Part::File(_) | Part::Symlink(_) | Part::Artifact(_) | Part::Archive(_)) = parts.first() else { return };
     for later in parts {
@@ -94,7 +93,7 @@ fn forget_starts(parts: &[Part], body: &mut String) {
     }
 }
 
-/// The call that makes one part hold.
+/// Appends the call that applies one part.
 fn apply_of(step: &Step, chosen: &[usize], index: usize, body: &mut String) {
     match &step.parts[index] {
         Part::Directory(part) => part.apply(body),
@@ -109,7 +108,7 @@ fn apply_of(step: &Step, chosen: &[usize], index: usize, body: &mut String) {
     }
 }
 
-/// About how many bytes the check of a part and its application take.
+/// Estimates the script bytes needed to check and apply a part.
 fn room(part: &Part) -> usize {
     3 * CALL
         + match part {
@@ -126,12 +125,12 @@ fn room(part: &Part) -> usize {
         }
 }
 
-/// How long an application may take, the wait for the host's lock included.
+/// Returns the timeout for applying a step, including the wait for the host lock.
 pub fn apply_timeout(step: &Step) -> Duration {
     Duration::from_secs(lock_wait(step) + step_seconds(step) + 60)
 }
 
-/// What an application printed: what it did, part by part, in the order in which it came to them.
+/// Parses the output of the apply script into the outcome of each part, in execution order.
 pub fn read_apply(step: &Step, marker: &ResultMarker, stdout: &str) -> Vec<(usize, PartOutcome)> {
     let mut outcomes = Vec::new();
     for (index, words) in results(marker, stdout) {
@@ -149,7 +148,7 @@ pub fn read_apply(step: &Step, marker: &ResultMarker, stdout: &str) -> Vec<(usiz
 }
 
 impl Part {
-    /// The bytes of the bundle that the part needs on the host.
+    /// Returns the bundle file that the part needs on the host.
     pub fn source(&self) -> Option<&BundleFile> {
         match self {
             Part::Artifact(part) => Some(&part.source),
@@ -158,7 +157,7 @@ impl Part {
         }
     }
 
-    /// How long the part may take to be made to hold, uploads aside, in seconds.
+    /// Returns the time limit in seconds for applying the part, excluding uploads.
     fn seconds(&self) -> u64 {
         match self {
             // At 10 MB/s, for hashing, copying and unpacking on a slow disk.

@@ -1,5 +1,5 @@
-//! Archives of the bundle, unpacked beside their place and moved file by file, so that a running binary can be
-//! replaced. A record of what is there afterwards makes the check a single `stat`.
+//! Archives from the bundle. They are unpacked next to their destination and moved file by file, so that a running binary can be replaced.
+//! A record of the result reduces the check to one `stat`.
 
 use std::fmt::Write as _;
 use std::sync::LazyLock;
@@ -9,21 +9,20 @@ use super::bundle_file::with_status;
 use crate::digest::Digest;
 use crate::host::QuotedWord;
 
-/// The record is two files: the names, each ended by a zero byte, and what `stat` said of them. The first line of the
-/// second says what was asked for.
+/// The record is two files: the NUL-terminated names, and their `stat` output. The first line of the second file identifies the request.
 const SHELL: &str = include_str!("archive.sh");
 
-/// The functions of archives.
+/// The shell functions for archives.
 pub(super) static FUNCTIONS: LazyLock<String> = LazyLock::new(|| with_status(SHELL));
 
 impl Archive {
-    /// What is asked for, as one word: another digest, directory or list of members makes the record void.
+    /// Identifies the request in one word. A different digest, directory or member list invalidates the record.
     fn asked(&self) -> String {
         let text = format!("{}\n{}\n{}\n{}", self.source.sha256, self.directory, self.strip, self.members.join("\n"));
         Digest::of(text.as_bytes()).hex()
     }
 
-    /// A call of this function with the words that all of them take.
+    /// Appends a call of `function` with the common arguments.
     fn call(&self, function: &str, out: &mut String) {
         let (name, sha256, directory) = (QuotedWord(&self.name), self.source.sha256.hex(), QuotedWord(&self.directory));
         let _ = write!(out, "{function} {name} {sha256} {directory} {}", self.asked());

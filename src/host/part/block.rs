@@ -1,8 +1,8 @@
-//! Lines between two marker comments in a file that others write too.
+//! A block of lines between two marker comments, in a file that others also edit.
 //!
-//! The file is written in place, which is not atomic. So the whole new file is put aside first; a run that was killed
-//! while it wrote leaves a file that is a beginning of the one put aside, and the next run finishes it. Where the file
-//! is anything else, somebody has edited it since, and what was put aside is dropped.
+//! The file is written in place, which is not atomic, so a full copy of the new content is saved first. A run that is killed while writing
+//! leaves a prefix of that copy, and the next run completes it. Any other content means that the file was edited since, and the copy is
+//! discarded.
 
 use std::borrow::Cow;
 use std::fmt::Write as _;
@@ -14,11 +14,11 @@ use crate::host::QuotedWord;
 
 pub(super) const SHELL: &str = include_str!("block.sh");
 
-/// What begins a line that one of our blocks begins or ends with, whatever the block is called.
+/// The prefixes of the lines that start and end any kk block.
 const MARKERS: [&str; 2] = ["# BEGIN kk ", "# END kk "];
 
-/// Lines of the content may look like markers, such as those of a hosts file that somebody has copied from a host: the block would
-/// end there, and what is behind would stay and be added again. A space before such a line leaves it a comment and no marker.
+/// Prefixes a space to content lines that look like markers, for example in a hosts file copied from a host. They stay comments. Otherwise
+/// the block would end there, and the lines after it would remain and be added again.
 fn without_markers(content: &str) -> Cow<'_, str> {
     if !MARKERS.iter().any(|marker| content.contains(marker)) {
         return Cow::Borrowed(content);
@@ -31,7 +31,7 @@ fn without_markers(content: &str) -> Cow<'_, str> {
 }
 
 impl FileBlock {
-    /// A call of this function with the words that all of them take.
+    /// Appends a call of `function` with the common arguments.
     fn call(&self, function: &str, out: &mut String) {
         let mut content = without_markers(&self.content);
         if !content.is_empty() && !content.ends_with('\n') {
@@ -46,7 +46,7 @@ impl FileBlock {
         self.call("kk_check_block", out);
     }
 
-    /// Prints the whole file as it would be.
+    /// Appends a call that prints the whole file as it would be after the change.
     pub(super) fn render(&self, out: &mut String) {
         self.call("kk_render_block", out);
     }

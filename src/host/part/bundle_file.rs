@@ -1,7 +1,7 @@
-//! Files of the bundle that are placed as they are, and the staging that archives share.
+//! Bundle files that are placed unchanged, and the staging that archives also use.
 //!
-//! Hashing every binary of a host at every run would take seconds, so what was placed is remembered by its size and
-//! modification time. Where there is no such stamp, or it does not fit, the file itself is hashed.
+//! Hashing every binary on a host in every run would take seconds, so a stamp records the size and modification time of each placed file.
+//! The file is hashed only if the stamp is missing or does not match.
 
 use std::fmt::Write as _;
 use std::sync::LazyLock;
@@ -12,16 +12,15 @@ use super::file::UserAndGroup;
 use crate::digest::Digest;
 use crate::host::QuotedWord;
 
-/// What is common to everything that is uploaded: `kk_staged` succeeds when the bytes are there, whole and checked.
+/// Shared by all uploads: `kk_staged` succeeds if the upload is complete and verified.
 ///
-/// Uploads are not written through, for speed. So what was checked before the host started again may have lost its end with
-/// the power, and is checked once more.
+/// For speed, uploads are not synced to disk. A power loss may truncate them, so they are verified again after a reboot.
 pub(super) const STAGING: &str = include_str!("staged.sh");
 
 const SHELL: &str = include_str!("bundle_file.sh");
 
 impl PlacedFile {
-    /// A call of this function with the words that all of them take.
+    /// Appends a call of `function` with the common arguments.
     fn call(&self, function: &str, out: &mut String) {
         let stamp = Digest::of(self.path.as_bytes()).hex();
         let (path, sha256, size, mode) =
@@ -41,10 +40,10 @@ impl PlacedFile {
     }
 }
 
-/// The functions with the number of the status filled in that means "differs, but nothing need be uploaded".
+/// Substitutes the exit status that means "differs, but no upload is needed" into shell functions.
 pub(super) fn with_status(text: &str) -> String {
     text.replace("kk_no_upload", &NO_UPLOAD.to_string())
 }
 
-/// The functions of artifacts.
+/// The shell functions for artifacts.
 pub(super) static FUNCTIONS: LazyLock<String> = LazyLock::new(|| with_status(SHELL));

@@ -1,4 +1,4 @@
-//! The script that checks a step, and what it says.
+//! Builds the script that checks a step, and parses its output.
 
 use std::fmt::Write as _;
 use std::time::Duration;
@@ -8,20 +8,20 @@ use super::file::encoded_size;
 use super::script::{CALL, RecordPaths, ResultMarker, results, wrap};
 use crate::host::Step;
 
-/// How long a guard's check may take, in seconds; one that hangs does not hold.
+/// Timeout in seconds for a guard's check. A check that hangs does not pass.
 pub(super) const CHECK_SECONDS: u64 = 60;
 
-/// Exit status of a check: it differs, but the bytes are on the host already.
+/// Exit status of a check: the part differs, but its file is already uploaded.
 pub(super) const NO_UPLOAD: u8 = 3;
 
 /// Exit status of a command's check that got no answer: `EX_TEMPFAIL`.
 pub const NO_ANSWER: i32 = 75;
 
-/// What a check says of one part.
+/// The result of checking one part.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PartVerdict {
     Holds,
-    /// `upload`: its bytes are not on the host yet.
+    /// `upload` means that the part's file is not on the host yet.
     Differs {
         upload: bool,
     },
@@ -40,7 +40,7 @@ pub fn check_script(step: &Step, places: &RecordPaths, marker: &ResultMarker) ->
     })
 }
 
-/// About how many bytes the check of a part takes.
+/// Estimates the script bytes needed to check a part.
 fn room(part: &Part) -> usize {
     CALL + match part {
         Part::Block(part) => encoded_size(&part.content),
@@ -49,13 +49,13 @@ fn room(part: &Part) -> usize {
     }
 }
 
-/// How long a check may take.
+/// Returns the timeout for checking a step.
 pub fn check_timeout(step: &Step) -> Duration {
     let commands = step.parts.iter().filter(|part| matches!(part, Part::Command(_))).count() as u64;
     Duration::from_secs(120 + CHECK_SECONDS * commands)
 }
 
-/// What a check printed, one verdict a part. `None` where the script did not finish.
+/// Parses the output of the check script into one verdict per part. Returns `None` if the script did not finish.
 pub fn read_check(step: &Step, marker: &ResultMarker, stdout: &str) -> Option<Vec<PartVerdict>> {
     let mut verdicts = vec![None; step.parts.len()];
     for (index, words) in results(marker, stdout) {
@@ -73,7 +73,7 @@ pub fn read_check(step: &Step, marker: &ResultMarker, stdout: &str) -> Option<Ve
     verdicts.into_iter().collect()
 }
 
-/// The call that checks one part; its exit status is the verdict.
+/// Appends the call that checks one part. Its exit status is the verdict.
 pub(super) fn check_of(part: &Part, body: &mut String) {
     body.push('(');
     match part {

@@ -1,8 +1,8 @@
 //! Commands with a guard.
 //!
-//! A text reaches its shell through a pipe, never as an argument, so it shows in no process list. `timeout` keeps the
-//! lock of the host open while the text runs, even if the script around it is killed; the text itself does not, so a
-//! daemon that it leaves behind does not hold the lock for ever.
+//! A command's text reaches its shell through a pipe, never as an argument, so it appears in no process list. `timeout` holds the host lock
+//! while the command runs, even if the enclosing script is killed. The command itself does not inherit the lock, so a daemon that it starts
+//! cannot hold it forever.
 
 use std::fmt::Write as _;
 use std::sync::LazyLock;
@@ -14,13 +14,12 @@ use crate::host::QuotedWord;
 
 const SHELL: &str = include_str!("command.sh");
 
-/// The functions with the longest time of a check filled in.
+/// The shell functions, with the check timeout substituted.
 pub(super) static FUNCTIONS: LazyLock<String> =
     LazyLock::new(|| SHELL.replace("kk_check_seconds", &CHECK_SECONDS.to_string()));
 
 impl GuardedCommand {
-    /// Puts the function that prints the command's document before its texts. Each part runs in a shell of its own, so the
-    /// next one does not see it.
+    /// Defines the function that prints the command's input document. Each part runs in its own subshell, so the next part does not see it.
     fn document(&self, out: &mut String) {
         if let Some(input) = &self.input {
             let text = encoded(input.expose());
@@ -28,7 +27,7 @@ impl GuardedCommand {
         }
     }
 
-    /// About how many bytes that takes.
+    /// Estimates the script bytes for the input document.
     pub(super) fn document_size(&self) -> usize {
         self.input.as_ref().map_or(0, |input| encoded_size(input.expose()) + 64)
     }

@@ -1,4 +1,4 @@
-//! Directories. A symbolic link to a directory is one too: sites put large directories on other disks that way.
+//! Directories. A symlink to a directory counts as one, because sites use symlinks to put large directories on other disks.
 
 use std::fmt::Write as _;
 

@@ -1,4 +1,4 @@
-//! Files whose content the plan holds, and what all primitives that write files share.
+//! Files whose content is in the plan, and code shared by all primitives that write files.
 
 use std::fmt::{self, Write as _};
 
@@ -11,13 +11,13 @@ use super::{Content, File};
 use crate::digest::Digest;
 use crate::host::QuotedWord;
 
-/// Functions that every script carries.
+/// The shell functions in every script.
 ///
-/// A temporary file has a fixed name that begins with a dot: programs that read whole directories pass it over, and what a
-/// killed run left there the next one overwrites.
+/// A temporary file has a fixed name that starts with a dot. So software that reads whole directories ignores it, and the next run
+/// overwrites the leftover of a killed run.
 pub(super) const COMMON: &str = include_str!("common.sh");
 
-/// What a step with a [`File`] adds.
+/// The shell functions for a step with a [`File`].
 pub(super) const SHELL: &str = r#"
 kk_check_file() {
   [ -f "$1" ] && [ ! -L "$1" ] && kk_attributes "$1" "$3" "$4" "$5" && [ "$(kk_sum <"$1")" = "$2" ]
@@ -32,7 +32,7 @@ kk_apply_file() {
 "#;
 
 impl Content {
-    /// The bytes themselves. Callers keep them out of logs and messages.
+    /// Returns the content. Callers must keep it out of logs and messages.
     pub(crate) fn expose(&self) -> &str {
         match self {
             Content::Plain(text) => text,
@@ -65,17 +65,17 @@ impl File {
     }
 }
 
-/// Base64: no byte of it means anything to a shell.
+/// Encodes as base64, which has no shell metacharacters.
 pub(super) fn encoded(text: &str) -> Base64Display<'_, 'static, GeneralPurpose> {
     Base64Display::new(text.as_bytes(), &STANDARD)
 }
 
-/// How many bytes that takes.
+/// Returns the length of the base64 encoding.
 pub(super) fn encoded_size(text: &str) -> usize {
     text.len().div_ceil(3) * 4
 }
 
-/// `user:group` as the two words that `kk_attributes` compares; the group's is empty where any will do.
+/// Formats `user:group` as the two words that `kk_attributes` compares. An empty group matches any group.
 pub(super) struct UserAndGroup<'a>(pub &'a str);
 
 impl fmt::Display for UserAndGroup<'_> {

@@ -1,4 +1,4 @@
-//! What small files hold now, for the diffs of a dry run. Only of files whose content a plan may show.
+//! Reads the current content of small files for dry-run diffs. Only for files whose content a plan may show.
 
 use std::fmt::Write as _;
 
@@ -13,10 +13,10 @@ use crate::host::Step;
 /// Larger files are not shown.
 const LARGEST: u64 = 256 << 10;
 
-/// What a part's file holds, and what it would hold.
+/// The current and desired content of a part's file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FileChange {
-    /// `None`: there is no such file yet.
+    /// `None` if the file does not exist yet.
     pub now: Option<String>,
     pub then: String,
 }
@@ -29,7 +29,7 @@ kk_look() {
 }
 "#;
 
-/// A script that prints what the files of these parts hold; secret files and other kinds of parts are passed over.
+/// Returns a script that prints the files of these parts. Skips secret files and other kinds of parts.
 pub fn look_script(step: &Step, indices: &[usize], places: &RecordPaths, marker: &ResultMarker) -> String {
     wrap(&step.parts, places, marker, 0, |body| {
         body.push_str(&SHELL.replace("kk_largest", &LARGEST.to_string()));
@@ -50,7 +50,7 @@ pub fn look_script(step: &Step, indices: &[usize], places: &RecordPaths, marker:
     })
 }
 
-/// What such a script printed, by the place of the part.
+/// Parses the output of [`look_script`], by part index.
 pub fn read_look(step: &Step, marker: &ResultMarker, stdout: &str) -> Vec<(usize, FileChange)> {
     let decode = |text: &str| Some(String::from_utf8_lossy(&STANDARD.decode(text).ok()?).into_owned());
     let mut changes: Vec<(usize, FileChange)> = Vec::new();

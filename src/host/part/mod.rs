@@ -1,4 +1,4 @@
-//! The primitives that steps are made of: each says what must hold, how to see it, and how to make it hold.
+//! The primitives that steps are made of. Each defines a desired state, how to check it, and how to apply it.
 
 mod absent;
 mod apply;
@@ -27,7 +27,7 @@ pub use check::NO_ANSWER;
 use crate::digest::Digest;
 use file_changes::FileChange;
 
-/// One thing that must hold on a host.
+/// One piece of desired state on a host.
 #[derive(Clone, Debug)]
 pub enum Part {
     Directory(Directory),
@@ -41,7 +41,7 @@ pub enum Part {
     Command(GuardedCommand),
 }
 
-/// A directory with a mode and an owner. Its parents are made with mode 0755 where they are missing.
+/// A directory with a mode and an owner. Missing parents are created with mode 0755.
 #[derive(Clone, Debug)]
 pub struct Directory {
     pub path: String,
@@ -51,7 +51,7 @@ pub struct Directory {
     pub owner: String,
 }
 
-/// A small file whose content the plan holds.
+/// A small file whose content is in the plan.
 #[derive(Clone, Debug)]
 pub struct File {
     pub path: String,
@@ -69,20 +69,19 @@ pub enum Content {
     Secret(SecretString),
 }
 
-/// Lines that `kk` keeps between two marker comments in a file that others write too, such as `/etc/hosts`.
+/// Lines that `kk` keeps between two marker comments in a file that others also edit, such as `/etc/hosts`.
 ///
-/// The file is rewritten in place (same inode): in containers `/etc/hosts` is a mount of its own.
+/// The file is rewritten in place (same inode), because in containers `/etc/hosts` is a separate mount.
 #[derive(Clone, Debug)]
 pub struct FileBlock {
     pub path: String,
     /// Name in the marker comments: `# BEGIN kk <marker>` … `# END kk <marker>`.
     pub marker: String,
-    /// Lines with a newline at the end of each. Empty: the block must not be there. Shared, as a thousand hosts may have the
-    /// same thousand lines.
+    /// Newline-terminated lines. If empty, the block is removed. Shared, because a thousand hosts may have the same thousand lines.
     pub content: Arc<str>,
 }
 
-/// A file or directory that must not be there. Directories go with everything in them.
+/// A file or directory that must not exist. Directories are removed recursively.
 #[derive(Clone, Debug)]
 pub struct Absent {
     pub path: String,
@@ -95,7 +94,7 @@ pub struct Symlink {
     pub target: String,
 }
 
-/// Bytes of the bundle that a host needs: an inventory entry.
+/// A bundle file that a host needs: an inventory entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BundleFile {
     /// Path of the entry in the bundle.
@@ -105,7 +104,7 @@ pub struct BundleFile {
     pub size: u64,
 }
 
-/// One file of the bundle, placed as it is: a binary.
+/// A bundle file that is placed unchanged, such as a binary.
 #[derive(Clone, Debug)]
 pub struct PlacedFile {
     pub path: String,
@@ -114,7 +113,7 @@ pub struct PlacedFile {
     pub owner: String,
 }
 
-/// A `.tar.gz` of the bundle, unpacked.
+/// A `.tar.gz` from the bundle that is unpacked on the host.
 #[derive(Clone, Debug)]
 pub struct Archive {
     /// Name for the record of what was unpacked: `containerd`.
@@ -136,51 +135,50 @@ pub struct Unit {
     pub enabled: bool,
     /// Running, or stopped.
     pub running: bool,
-    /// Digest over everything that the running service must have read. The unit is restarted when the last start that
-    /// `kk` made was for another one, so a run that was killed between file and restart is healed by the next.
+    /// A digest of everything that the running service must have read. The unit is restarted if `kk` last started it with another digest,
+    /// so the next run repairs a run that was killed between writing a file and restarting.
     pub version: String,
-    /// How long starting may take.
+    /// Timeout for starting.
     pub timeout: Duration,
 }
 
-/// A command with a guard: for what has no file to compare.
+/// A command with a guard, for state that has no file to compare.
 #[derive(Clone, Debug)]
 pub struct GuardedCommand {
     /// What it does, in the imperative, for a plan: "Initialise the first control plane".
     pub title: String,
-    /// Shell text; exit status 0 means that the part holds. It must change nothing. It runs again after `apply`, and
-    /// must succeed then. It runs with `set -e`, and counts as failed after a minute.
+    /// Shell text that exits with 0 if the desired state is reached. It must change nothing. It runs again after `apply` and must then
+    /// succeed. It runs with `set -e` and fails after a minute.
     pub check: String,
-    /// Shell text that makes it hold; safe to run when a run before it was killed halfway. Standard input is empty,
-    /// `set -e` is in force.
+    /// Shell text that applies the change. It must be safe to run after an earlier run was killed halfway. It runs with `set -e` and empty
+    /// standard input.
     pub apply: String,
-    /// How long `apply` may take.
+    /// Timeout for `apply`.
     pub timeout: Duration,
-    /// How long the check may go on failing after `apply` before that is an error; for what becomes true a while after
-    /// its command returns.
+    /// How long the check may keep failing after `apply`, for state that is reached some time after the command returns.
     pub settle: Duration,
-    /// A document that both texts may read: the function `kk_input` prints it. A secret belongs here and not in the texts.
+    /// A document that `check` and `apply` can read by calling `kk_input`. Secrets belong here, not in the shell texts.
     pub input: Option<Content>,
-    /// What it changes, where that was known when the plan was made and may be shown.
+    /// The change to show, if it was known at planning time and may be shown.
     pub change: Option<FileChange>,
-    /// Set where the part only waits until something holds.
+    /// Set if the part only waits for a condition.
     pub waits: Option<Waits>,
 }
 
-/// What a part that waits knows besides its check.
+/// Additional data for a part that only waits.
 #[derive(Clone, Debug, Default)]
 pub struct Waits {
-    /// Shell text that prints why the check still fails when the time is over. It becomes a part of the error.
+    /// Shell text that prints why the check still fails after the timeout. Its output is included in the error.
     pub reason: String,
 }
 
 impl Part {
-    /// A directory of root's with mode 0755.
+    /// A directory owned by root, with mode 0755.
     pub fn directory(path: impl Into<String>) -> Self {
         Self::Directory(Directory { path: path.into(), mode: 0o755, owner: "root".into() })
     }
 
-    /// A file of root's with mode 0644.
+    /// A file owned by root, with mode 0644.
     pub fn file(path: impl Into<String>, content: impl Into<String>) -> Self {
         Self::File(File {
             path: path.into(),
@@ -190,7 +188,7 @@ impl Part {
         })
     }
 
-    /// A script of root's with mode 0755.
+    /// A script owned by root, with mode 0755.
     pub fn script(path: impl Into<String>, content: impl Into<String>) -> Self {
         Self::File(File {
             path: path.into(),
@@ -200,12 +198,12 @@ impl Part {
         })
     }
 
-    /// A file of root's with mode 0600 whose content is never shown.
+    /// A file owned by root, with mode 0600, whose content is never shown.
     pub fn secret_file(path: impl Into<String>, content: SecretString) -> Self {
         Self::File(File { path: path.into(), content: Content::Secret(content), mode: 0o600, owner: "root".into() })
     }
 
-    /// An executable of the bundle, root's, mode 0755.
+    /// A binary from the bundle, owned by root, with mode 0755.
     pub fn binary(path: impl Into<String>, source: BundleFile) -> Self {
         Self::Artifact(PlacedFile { path: path.into(), source, mode: 0o755, owner: "root".into() })
     }
@@ -221,7 +219,7 @@ impl Part {
         })
     }
 
-    /// A unit that does not run and is not started by anything.
+    /// A unit that is stopped and disabled.
     pub fn stopped(name: impl Into<String>) -> Self {
         Self::Unit(Unit {
             name: name.into(),
@@ -232,7 +230,7 @@ impl Part {
         })
     }
 
-    /// A command with a guard, five minutes at most.
+    /// A command with a guard and a timeout of five minutes.
     pub fn command(title: impl Into<String>, check: impl Into<String>, apply: impl Into<String>) -> Self {
         Self::Command(GuardedCommand {
             title: title.into(),
@@ -246,13 +244,13 @@ impl Part {
         })
     }
 
-    /// Something that becomes true by itself within this time; nothing is done but to wait for it.
+    /// Waits up to `limit` for a condition, without changing anything.
     pub fn wait(title: impl Into<String>, check: impl Into<String>, limit: Duration) -> Self {
-        // The shell's command for nothing.
+        // `:` is the shell's no-op.
         Self::wait_after(":", title, check, "", limit)
     }
 
-    /// Something that becomes true by itself once `first` has removed what would delay it; `reason` prints why it does not become true.
+    /// Runs `first` to remove anything that would delay a condition, then waits for it. `reason` prints why it is not met.
     pub fn wait_after(
         first: impl Into<String>,
         title: impl Into<String>,
@@ -267,12 +265,12 @@ impl Part {
         part
     }
 
-    /// Whether making it hold changes the host. A part that only waits changes nothing, however long it has to wait.
+    /// Whether applying the part changes the host. A part that only waits never does.
     pub fn changes(&self) -> bool {
         !matches!(self, Self::Command(GuardedCommand { waits: Some(_), .. }))
     }
 
-    /// A command whose check may go on failing for so long after it; of other parts nothing changes.
+    /// Sets how long a command's check may keep failing after it runs. No effect on other parts.
     pub fn settling(mut self, settle: Duration) -> Self {
         if let Self::Command(command) = &mut self {
             command.settle = settle;
@@ -280,7 +278,7 @@ impl Part {
         self
     }
 
-    /// A command that may take this long; of other parts nothing changes.
+    /// Sets the timeout of a command. No effect on other parts.
     pub fn within(mut self, timeout: Duration) -> Self {
         if let Self::Command(command) = &mut self {
             command.timeout = timeout;
@@ -288,7 +286,7 @@ impl Part {
         self
     }
 
-    /// A command whose texts read this document; of other parts nothing changes.
+    /// Sets the input document of a command. No effect on other parts.
     pub fn reading(mut self, input: Content) -> Self {
         if let Self::Command(command) = &mut self {
             command.input = Some(input);
@@ -296,7 +294,7 @@ impl Part {
         self
     }
 
-    /// A command of which a dry run shows what it changes; of other parts nothing changes.
+    /// Sets the change that a dry run shows for a command. No effect on other parts.
     pub fn showing(mut self, change: Option<FileChange>) -> Self {
         if let Self::Command(command) = &mut self {
             command.change = change;
@@ -304,7 +302,7 @@ impl Part {
         self
     }
 
-    /// What the part is about, for a plan and for messages: "file /etc/containerd/config.toml".
+    /// Describes the part for plans and messages: "file /etc/containerd/config.toml".
     pub fn describe(&self) -> String {
         match self {
             Part::Directory(part) => format!("directory {}", part.path),

@@ -1,8 +1,7 @@
-//! The scripts that check a step and make it hold, and what they print.
+//! The common structure and output of the scripts that check and apply a step.
 //!
-//! A script is one function and a call of it at the very end: a text that was cut off on its way is a syntax error and
-//! runs nothing. Result lines begin with a random word that only this script and its reader know, so nothing that a
-//! host holds or a command prints can be taken for one.
+//! A script is one function, called on the last line, so a truncated script is a syntax error and runs nothing. Result lines start with a
+//! random marker that only the script and its reader know, so file contents and command output cannot be mistaken for results.
 
 use std::collections::hash_map::RandomState;
 use std::fmt::Write as _;
@@ -18,16 +17,15 @@ use crate::host::machine::PROXIES;
 /// Where `kk` keeps its records on a host.
 #[derive(Clone, Debug)]
 pub struct RecordPaths {
-    /// Survives a restart: stamps, records, staging.
+    /// Survives a reboot: stamps, records, staging.
     pub state: String,
-    /// Does not: the lock, the output of the command that runs.
+    /// Cleared by a reboot: the lock and the output of the running command.
     pub run: String,
-    /// Search path for commands. Set, because sudo's own leaves out /usr/local/bin on some distributions.
+    /// The search path for commands. Set explicitly, because sudo's path omits /usr/local/bin on some distributions.
     pub path: String,
-    /// Names of hosts that the run does without, with spaces between: commands find them as `KK_LEFT_OUT` and do not wait for
-    /// them.
+    /// The space-separated names of hosts that the run skips. Commands read them from `KK_LEFT_OUT` and do not wait for them.
     pub left_out: String,
-    /// Who must hold the lease of a host that is changed; empty where that is not asked. See [`crate::host::lease`].
+    /// The holder that must have the host's lease for a change; empty to skip this check. See [`crate::host::lease`].
     pub lease: String,
 }
 
@@ -44,39 +42,39 @@ impl Default for RecordPaths {
 }
 
 impl RecordPaths {
-    /// Where the bytes of this source are uploaded to; the script that uses them checks them first.
+    /// Returns the upload path for this source. The script that uses the upload verifies it first.
     pub fn upload_path(&self, source: &BundleFile) -> String {
         format!("{}.part", self.checked_path(&source.sha256))
     }
 
-    /// Where bytes of this digest lie once they have been checked: scripts that find them there do not check them again.
+    /// Returns the path of a verified upload with this digest. Scripts do not verify a file at this path again.
     pub fn checked_path(&self, sha256: &Digest) -> String {
         format!("{}/staging/{}", self.state, sha256.hex())
     }
 }
 
-/// 64 bits from a hasher that the operating system's randomness keys: for names that must not meet, and no secret.
+/// Returns 64 bits from a hasher keyed with OS randomness. For unique names, not for secrets.
 pub fn random_word() -> u64 {
     RandomState::new().build_hasher().finish()
 }
 
-/// The word that result lines begin with: 128 random bits.
+/// The marker that result lines start with: 128 random bits.
 #[derive(Clone, Debug)]
 pub struct ResultMarker(String);
 
 impl ResultMarker {
-    /// A new one; each script gets its own.
+    /// Returns a new marker. Each script gets its own.
     pub fn random() -> Self {
         Self(format!("kk-{:016x}{:016x}", random_word(), random_word()))
     }
 }
 
-/// One whole script: the functions that these parts need, then the body as a function, then its call.
+/// Builds a complete script: the functions that these parts need, the body as a function, and its call.
 ///
-/// It outlives a lost connection: a hang-up is ignored, and a broken pipe only makes the result line fail. Commands
-/// that the script starts get the usual treatment of a broken pipe back, as signals that are caught are reset.
+/// The script survives a lost connection: it ignores SIGHUP, and a broken pipe only makes the result line fail. Its child processes get the
+/// default SIGPIPE handling, because caught signals are reset.
 ///
-/// `room` is about how many bytes the body will have.
+/// `room` is the estimated size of the body in bytes.
 pub(super) fn wrap(
     parts: &[Part],
     places: &RecordPaths,
@@ -86,7 +84,7 @@ pub(super) fn wrap(
 ) -> String {
     let functions = functions(parts);
     let fixed: usize = functions.iter().map(|text| text.len()).sum();
-    // Room for all of it: a text that grows leaves copies of the secrets in it behind.
+    // Allocate everything up front: a reallocation would leave copies of secrets in memory.
     let words = places.path.len() + places.left_out.len() + places.state.len() + places.run.len();
     let mut script = String::with_capacity(FRAME + words + fixed + room);
     let (path, left_out) = (QuotedWord(&places.path), QuotedWord(&places.left_out));
@@ -105,10 +103,10 @@ export LC_ALL PATH KK_LEFT_OUT\nunset {PROXIES}\numask 022\nkk_marker={marker} k
     script
 }
 
-/// Bytes that a script has room for besides functions and body.
+/// Capacity reserved for a script, in addition to its functions and body.
 const FRAME: usize = 1 << 10;
 
-/// Bytes that are room enough for the call of one function, besides contents and commands.
+/// Capacity reserved for one function call, excluding file contents and commands.
 pub(super) const CALL: usize = 320;
 
 /// The functions that these parts need, each once.
@@ -136,7 +134,7 @@ fn functions(parts: &[Part]) -> Vec<&'static str> {
     functions
 }
 
-/// What is said of a part that was made to hold, or could not be.
+/// The shell code that reports whether a part was applied or failed.
 const DONE: &str = r#"
 kk_done() {
   if [ "$2" -eq 0 ]; then kk_say "$1" changed; return 0; fi
@@ -146,7 +144,7 @@ kk_done() {
 }
 "#;
 
-/// The lines that carry the marker: the part's index, then the words behind it.
+/// Parses the lines with the marker into the part index and the words after it.
 pub(super) fn results<'a>(marker: &'a ResultMarker, stdout: &'a str) -> impl Iterator<Item = (usize, Vec<&'a str>)> {
     stdout.lines().filter_map(|line| {
         let mut words = line.strip_prefix(marker.0.as_str())?.strip_prefix(' ')?.split(' ');
@@ -154,10 +152,10 @@ pub(super) fn results<'a>(marker: &'a ResultMarker, stdout: &'a str) -> impl Ite
     })
 }
 
-/// A script that makes the directory for uploads and sees to it that they fit on the disk.
+/// Returns a script that creates the upload directory and checks that the uploads fit on the disk.
 pub fn staging_script(sources: &[&BundleFile], places: &RecordPaths) -> String {
     let kib = sources.iter().map(|source| source.size).sum::<u64>().div_ceil(1024);
-    // What is placed is beside what it was unpacked from for a moment.
+    // For a moment, both the upload and the files placed from it are on the disk.
     let needed = kib * 2;
     let body = format!(
         r#"kk_folder staging || return 1

@@ -1,4 +1,4 @@
-//! Symbolic links, replaced by a rename so that nobody sees the path without one.
+//! Symbolic links, replaced by a rename so that the path is never missing.
 
 use std::fmt::Write as _;
 

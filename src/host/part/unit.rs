@@ -1,5 +1,5 @@
-//! systemd units. The stamp of the version is written last, after the unit was seen running for a moment, so whatever
-//! interrupts a start is healed by the next run.
+//! systemd units. The version stamp is written last, after the unit has been running for a moment, so the next run repairs any interrupted
+//! start.
 
 use std::fmt::Write as _;
 
@@ -9,7 +9,7 @@ use crate::host::QuotedWord;
 pub(super) const SHELL: &str = include_str!("unit.sh");
 
 impl Unit {
-    /// A call of this function with the words that all of them take.
+    /// Appends a call of `function` with the common arguments.
     fn call(&self, function: &str, out: &mut String) {
         let word = |yes: bool| if yes { "yes" } else { "no" };
         let (enabled, running) = (word(self.enabled), word(self.running));
@@ -25,7 +25,7 @@ impl Unit {
         let _ = write!(out, " {}", self.timeout.as_secs().max(1));
     }
 
-    /// Forgets the last start. Goes before a change to something that the unit may have read.
+    /// Clears the record of the last start. Must come before a change to anything that the unit may have read.
     pub(super) fn forget(&self, out: &mut String) {
         let _ = writeln!(out, "rm -f -- \"$kk_state\"/units/{}", QuotedWord(&self.name));
     }

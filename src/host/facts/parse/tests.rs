@@ -1,4 +1,4 @@
-//! What hosts print, and what they should not.
+//! Tests with valid and invalid host output.
 
 use proptest::prelude::*;
 

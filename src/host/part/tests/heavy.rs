@@ -109,7 +109,7 @@ fn what_was_staged_before_the_host_started_anew_is_checked_once_more() {
         assert_eq!(ground.check(&step), [NO_UPLOAD]);
         lies_there(&bytes, long_ago);
         assert_eq!(ground.check(&step), [NO_UPLOAD], "whole, if old");
-        // What a power cut leaves of an upload that was not written through.
+        // Simulates an unsynced upload after a power loss.
         lies_there(b"", long_ago);
         assert_eq!(ground.check(&step), [UPLOAD]);
         assert!(!std::fs::exists(&staged).unwrap());

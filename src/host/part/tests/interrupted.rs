@@ -37,7 +37,7 @@ fn whenever_it_is_killed_the_next_run_finishes() {
             ground.upload(step.parts[1].source().unwrap(), &bytes);
             let mut child = ground.spawn(&ground.apply_text(&step, &ResultMarker::random()));
             std::thread::sleep(Duration::from_millis(round * 37));
-            // Every other time its children are left to go on, as when kk's machine dies.
+            // In every second round its children keep running, as when kk's machine dies.
             if round % 2 == 0 {
                 child.kill().unwrap();
             } else {
@@ -50,7 +50,7 @@ fn whenever_it_is_killed_the_next_run_finishes() {
             }
             let (mut outcomes, mut stderr) = ground.apply(&step);
             if stderr.contains("was not uploaded") {
-                // What went on without its shell has taken the file between check and apply.
+                // An orphaned child consumed the upload between check and apply.
                 ground.upload(step.parts[1].source().unwrap(), &bytes);
                 (outcomes, stderr) = ground.apply(&step);
             }
@@ -64,7 +64,7 @@ fn whenever_it_is_killed_the_next_run_finishes() {
     });
 }
 
-/// The command has begun, so its script has the lock of the host.
+/// Waits until the command has started, which means that its script holds the host lock.
 fn until_there(path: &str) {
     let begin = Instant::now();
     while !std::fs::exists(path).unwrap() {
@@ -92,7 +92,7 @@ fn an_orphan_finishes_and_the_next_run_finds_it_done() {
         until_there(&begun);
         let hangup = Command::new("kill").args(["-HUP", &first.id().to_string()]).output().unwrap();
         assert!(hangup.status.success());
-        // Without waiting for the lock, it would have found both undone.
+        // Without waiting for the lock, the script would have found both parts unapplied.
         let (_, stdout, stderr) = ground.run(&text);
         assert_eq!(read_apply(&slow, &marker, &stdout), [(0, PartOutcome::Held), (1, PartOutcome::Held)], "{stderr}");
         assert_eq!(first.wait().unwrap().code(), Some(0));

@@ -1,4 +1,4 @@
-//! The scripts, run for real under dash and under bash, over a temporary directory.
+//! Runs the real scripts under dash and bash in a temporary directory.
 
 mod heavy;
 mod interrupted;
@@ -16,7 +16,7 @@ use super::script::{
 use super::*;
 use crate::host::Step;
 
-/// A piece of a host: a directory, a shell, and the scripts' own places in the directory.
+/// A fake host: a directory, a shell, and the scripts' record paths in that directory.
 pub struct Ground {
     folder: tempfile::TempDir,
     shell: Vec<&'static str>,
@@ -104,7 +104,7 @@ impl Ground {
         self.check(step).iter().all(|verdict| *verdict == PartVerdict::Holds)
     }
 
-    /// Checks, applies what differs, and says what was done and what was complained of.
+    /// Checks, applies the differing parts, and returns the outcomes and standard error.
     pub fn apply(&self, step: &Step) -> (Vec<(usize, PartOutcome)>, String) {
         let marker = ResultMarker::random();
         let (_, stdout, stderr) = self.run(&self.apply_text(step, &marker));
@@ -118,7 +118,7 @@ impl Ground {
         apply_script(step, &differing, &self.places, marker)
     }
 
-    /// Applies, and insists that every part was changed and holds now.
+    /// Applies, and asserts that every part was changed and now passes its check.
     pub fn make_hold(&self, step: &Step) {
         let (outcomes, stderr) = self.apply(step);
         let expected: Vec<_> = (0..step.parts.len()).map(|index| (index, PartOutcome::Changed)).collect();

@@ -2,7 +2,7 @@ use std::os::unix::fs::PermissionsExt;
 
 use super::*;
 
-/// Enough of systemctl to see what is asked of it; units live as files in a directory. The real one is met in the lab.
+/// A fake systemctl that records its calls and keeps units as files. The real one is tested in the lab.
 const SYSTEMCTL: &str = r#"#!/bin/sh
 cd "${0%/*}/../units" || exit 1
 echo "$*" >>../asked
