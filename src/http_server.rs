@@ -1,4 +1,4 @@
-//! The connections of a server: a limited number at a time, each in a task of its own; and HTTP on them.
+//! Accepts a limited number of concurrent connections, each in its own task, and serves HTTP on them.
 
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -14,13 +14,13 @@ use hyper_util::rt::{TokioIo, TokioTimer};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
-/// After a connection that could not be accepted, which is where open files are at their limit.
+/// The delay after a failed accept, which happens at the open file limit.
 const PAUSE: Duration = Duration::from_millis(100);
 
-/// How long a client may take for the headers of a request.
+/// Timeout for a client to send the request headers.
 const HEADERS: Duration = Duration::from_secs(10);
 
-/// Answers requests with short texts until the process ends, from so many connections at a time.
+/// Serves short text responses until the process exits, on at most `places` connections at a time.
 pub async fn serve_http<S, F>(listener: TcpListener, places: usize, answer: S)
 where
     S: Fn(Request<Incoming>) -> F + Clone + Send + Sync + 'static,
@@ -33,7 +33,7 @@ where
                 let answered = answer(request);
                 async move { Ok::<_, Infallible>(answered.await) }
             });
-            // It ends with an error where the client goes away.
+            // Fails if the client disconnects.
             let _ = http(HEADERS).serve_connection(TokioIo::new(stream), service).await;
             drop(place);
         }
@@ -41,15 +41,15 @@ where
     serve_each(listener, places, serve).await;
 }
 
-/// HTTP on one connection, which ends where the headers of a request take longer than this.
+/// Configures HTTP for one connection, with a timeout for the request headers.
 pub fn http(headers: Duration) -> http1::Builder {
     let mut builder = http1::Builder::new();
     builder.timer(TokioTimer::new()).header_read_timeout(headers);
     builder
 }
 
-/// Gives each connection to `serve` until the process ends. With it comes one of `places`: as long as all of them are held, later
-/// connections wait.
+/// Passes each connection to `serve` with one of `places` permits, until the process exits. While all permits are held, new connections
+/// wait.
 pub async fn serve_each<S, F>(listener: TcpListener, places: usize, serve: S)
 where
     S: Fn(TcpStream, OwnedSemaphorePermit) -> F,

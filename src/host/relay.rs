@@ -1,4 +1,4 @@
-//! A port of a host behind a jump host, as a Unix socket of this machine: for clients that can connect to nothing else.
+//! Exposes a port of a host behind a jump host as a local Unix socket, for clients that cannot connect any other way.
 
 use std::fs::Permissions;
 use std::io;
@@ -11,13 +11,13 @@ use tokio::task::{JoinHandle, JoinSet};
 
 use super::{Machine, MachineError};
 
-/// Connections that are open at a time; those beyond wait to be accepted.
+/// Maximum number of open connections. Others wait to be accepted.
 const MOST: usize = 64;
 
-/// Bytes that are moved at a time.
+/// The copy buffer size in bytes.
 const PIECE: usize = 64 << 10;
 
-/// Why there is no socket.
+/// An error while creating the relay socket.
 #[derive(Debug, thiserror::Error)]
 pub enum RelaySocketError {
     #[error("no socket can be made for connections to {host}: {source}")]
@@ -26,7 +26,7 @@ pub enum RelaySocketError {
     Machine(#[from] MachineError),
 }
 
-/// The socket, in a directory that nobody else may enter. It ends with this.
+/// A relay socket in a private directory. The relay stops on drop.
 pub struct RelaySocket {
     socket: PathBuf,
     task: JoinHandle<()>,
@@ -35,8 +35,8 @@ pub struct RelaySocket {
 }
 
 impl RelaySocket {
-    /// Listens where the host can only be reached through a jump host; `None` where no detour is needed. Whether the port
-    /// answers is found out before.
+    /// Starts a relay if the host is reachable only through a jump host, and returns `None` otherwise. First checks that the port accepts
+    /// connections.
     pub async fn open(machine: Arc<dyn Machine>, port: u16) -> Result<Option<Self>, RelaySocketError> {
         if machine.detour(port).await?.is_none() {
             return Ok(None);
@@ -67,7 +67,7 @@ impl Drop for RelaySocket {
 
 async fn serve(listener: UnixListener, machine: Arc<dyn Machine>, port: u16) {
     let mut open = JoinSet::new();
-    // A socket that cannot be accepted from is of no more use; clients are told so by the system.
+    // Stop if accepting fails. Clients then get an error from the operating system.
     while let Ok((mut client, _)) = listener.accept().await {
         while open.try_join_next().is_some() {}
         if open.len() >= MOST {
@@ -75,7 +75,7 @@ async fn serve(listener: UnixListener, machine: Arc<dyn Machine>, port: u16) {
         }
         let machine = machine.clone();
         open.spawn(async move {
-            // Where there is no way any more, the client finds its connection closed, and knows how often to try again.
+            // If the route is gone, the client sees a closed connection and applies its own retry policy.
             if let Ok(Some(mut server)) = machine.detour(port).await {
                 let _ = tokio::io::copy_bidirectional_with_sizes(&mut client, &mut server, PIECE, PIECE).await;
             }

@@ -1,4 +1,4 @@
-//! Which certificate a port of a host shows. Nothing is sent behind the handshake.
+//! Fetches the certificate that a host presents on a port. Sends nothing after the handshake.
 
 use std::io;
 use std::sync::Arc;
@@ -12,10 +12,10 @@ use tokio_rustls::TlsConnector;
 use super::{Machine, PortStream};
 use crate::handshake::AcceptAnyCertificate;
 
-/// The bytes of the certificate that is shown there first; `None` where none is within the time. A host that has a session
-/// is reached on that one's way.
+/// Returns the first certificate that the server presents, or `None` if there is none within `limit`. Uses the route of the host's session,
+/// if given.
 ///
-/// It is looked at and not believed: servers that ask for a certificate of the client show theirs before.
+/// The certificate is not verified. Servers that require a client certificate present their own first.
 pub async fn shown(session: Option<&dyn Machine>, address: &str, port: u16, limit: Duration) -> Option<Vec<u8>> {
     let name = ServerName::try_from(address.to_owned()).ok()?;
     let provider = Arc::new(rustls::crypto::ring::default_provider());
@@ -37,7 +37,7 @@ pub async fn shown(session: Option<&dyn Machine>, address: &str, port: u16, limi
         };
         TlsConnector::from(Arc::new(config)).connect(name, stream).await
     };
-    // However it ended: what counts is what was shown.
+    // Ignore the handshake result: only the presented certificate matters.
     let _ = tokio::time::timeout(limit, handshake).await;
     verifier.seen()
 }
@@ -51,7 +51,7 @@ mod tests {
         let limit = Duration::from_millis(500);
         assert_eq!(shown(None, "127.0.0.1", 1, limit).await, None);
         assert_eq!(shown(None, "no address", 1, limit).await, None);
-        // Something that listens and says nothing.
+        // A server that listens but never responds.
         let mute = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         assert_eq!(shown(None, "127.0.0.1", mute.local_addr().unwrap().port(), limit).await, None);
     }

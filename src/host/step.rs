@@ -1,10 +1,10 @@
-//! A step: what must hold on a host.
+//! A step: the desired state of a host.
 
 use super::part::Part;
 
-/// What must hold on one host, as data. One round trip checks all parts, a second makes those hold that do not.
+/// The desired state of one host, as data. One round trip checks all parts, and a second applies those that differ.
 ///
-/// Parts are made to hold in their order, so a unit stands behind the files that it reads.
+/// Parts are applied in order, so a unit must come after the files that it reads.
 #[derive(Clone, Debug)]
 pub struct Step {
     /// Stable name such as `runtime/containerd`; the journal and `--output json` use it.
@@ -12,7 +12,7 @@ pub struct Step {
     /// A short sentence in the imperative: "Install containerd 2.2.1".
     pub title: String,
     pub parts: Vec<Part>,
-    /// The host that it is done for, where it runs on another one: a node that a control plane empties.
+    /// The host that the step concerns, if it runs on another one, such as a node that a control plane drains.
     pub about: Option<String>,
     /// Components whose crash loop ends the step early.
     pub watch: Option<Watch>,
@@ -27,7 +27,6 @@ pub enum Watch {
 }
 
 impl Step {
-    /// A step of these parts.
     pub fn new(id: impl Into<String>, title: impl Into<String>, parts: Vec<Part>) -> Self {
         Self { id: id.into(), title: title.into(), parts, about: None, watch: None }
     }
@@ -36,7 +35,7 @@ impl Step {
         Self { watch: Some(watch), ..self }
     }
 
-    /// Done for this host, whichever one it runs on.
+    /// Sets the host that the step concerns, regardless of where it runs.
     pub fn about(mut self, host: impl Into<String>) -> Self {
         self.about = Some(host.into());
         self

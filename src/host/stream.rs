@@ -1,4 +1,4 @@
-//! Streams to and from a script, with little of them in memory.
+//! Streams data to and from a script with little buffering.
 
 use std::io::{self, Read, Write};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -8,13 +8,13 @@ use base64::engine::general_purpose::STANDARD as BASE64;
 use bytes::{Bytes, BytesMut};
 use tokio::sync::mpsc;
 
-/// How many chunks wait for a slow reader or writer.
+/// The number of chunks buffered for a slow reader or writer.
 pub(super) const WAITING: usize = 16;
-/// More than this before the marker is not the noise of a login shell.
+/// Maximum output before the marker. More than this cannot be login shell noise.
 const LARGEST_NOISE: usize = 64 << 10;
 
-/// A shell program that runs the script on the first line of its input, and leaves the rest to the script. One line, without quotes
-/// that a login shell would read differently.
+/// Shell code that runs the script in the first line of its input, and leaves the remaining input to that script. One line, without quotes
+/// that login shells would parse differently.
 pub(super) const READ_SCRIPT: &str = r#"IFS= read -r s; eval "$(printf %s "$s" | base64 -d)""#;
 
 /// The line for [`READ_SCRIPT`].
@@ -23,7 +23,7 @@ pub(super) fn script_line(script: &str, marker: &str) -> Vec<u8> {
     (BASE64.encode(script) + "\n").into_bytes()
 }
 
-/// Reads `first` and then `source` on a thread for blocking work, until the receiver is dropped.
+/// Reads `first` and then `source` on a blocking thread, until the receiver is dropped.
 pub(super) fn chunks_of(first: Vec<u8>, mut source: Box<dyn Read + Send>) -> mpsc::Receiver<io::Result<Bytes>> {
     let (sender, receiver) = mpsc::channel(4);
     tokio::task::spawn_blocking(move || {
@@ -43,7 +43,7 @@ pub(super) fn chunks_of(first: Vec<u8>, mut source: Box<dyn Read + Send>) -> mps
     receiver
 }
 
-/// Passes what follows the marker's line to `take`. Blocks.
+/// Passes the output after the marker line to `take`. Blocks.
 pub(super) fn drain(
     mut chunks: mpsc::Receiver<Bytes>,
     marker: &str,

@@ -1,6 +1,6 @@
-//! Renders HTML pages from templates, with the words of `manifests/text/pages.yaml`. Pure.
+//! Renders HTML pages from templates, with the texts in `manifests/text/pages.yaml`. Pure.
 //!
-//! Pages show what hosts and bundles say, so every value is escaped, and invisible characters are shown by their numbers.
+//! Pages show data from hosts and bundles, so every value is escaped, and invisible characters are shown as code points.
 
 use std::collections::BTreeMap;
 
@@ -35,7 +35,7 @@ pub enum Page<'a> {
 }
 
 impl<'a> Page<'a> {
-    /// The template, and the sections of its words.
+    /// Returns the template and the text sections that it uses.
     fn source(self) -> (&'a str, &'static [&'static str]) {
         match self {
             Self::Report(template) => (template, &["report"]),
@@ -46,8 +46,8 @@ impl<'a> Page<'a> {
         }
     }
 
-    /// Renders the page. Its filters: `said` translates what hosts and checks say, `named` what a check is about, and `clock` shows a
-    /// time in `zone`.
+    /// Renders the page. Template filters: `said` translates messages from hosts and checks, `named` translates the subject of a check, and
+    /// `clock` formats a time in `zone`.
     pub fn render(self, values: Value, language: Language, zone: UtcOffset) -> Result<String, Error> {
         let mut environment = Environment::new();
         let syntax =

@@ -1,4 +1,4 @@
-//! What others attached to an image in its registry: signatures, attestations, bills of materials.
+//! Artifacts attached to an image in its registry: signatures, attestations and SBOMs.
 
 use futures::future::try_join_all;
 use serde::Deserialize;
@@ -10,16 +10,16 @@ use super::manifest::ACCEPTED;
 use super::pull::head_manifest;
 use crate::digest::Digest;
 
-/// Endings of the tags that cosign makes of an image's digest (cosign, specs/SIGNATURE_SPEC.md, "Discovery").
+/// Suffixes of the tags that cosign derives from an image digest (cosign, specs/SIGNATURE_SPEC.md, "Discovery").
 const ENDINGS: [&str; 3] = ["sig", "att", "sbom"];
 
-/// Whoever may push to a repository can attach as much as he likes.
+/// Maximum number of attachments. Anyone with push access can attach any number.
 const MOST: usize = 64;
 
-/// The tags and digests by which a repository has what is attached to this image.
+/// Returns the tags and digests of the artifacts attached to this image.
 ///
-/// Older programs name it by a tag. Newer ones have it refer to the image, and the registry lists it (distribution
-/// specification, "Listing Referrers").
+/// Older tools use a tag. Newer ones make the artifact refer to the image, and the registry lists it (distribution specification, "Listing
+/// Referrers").
 pub async fn attached(client: &RegistryClient, repository: &str, image: &Digest) -> Result<Vec<String>, RegistryError> {
     let (tag, scope) = (image.to_string().replace(':', "-"), TokenScope::pull(repository));
     let tags = ENDINGS.map(|ending| format!("{tag}.{ending}"));
@@ -27,14 +27,14 @@ pub async fn attached(client: &RegistryClient, repository: &str, image: &Digest)
     let mut found: Vec<String> = tags.iter().zip(there).filter_map(|(tag, there)| there.map(|_| tag.clone())).collect();
     match referrers(client, repository, image).await? {
         Some(listed) => found.extend(listed),
-        // A registry that keeps no such list has an index instead, in the place that the specification names.
+        // A registry without the referrers API has an index under the fallback tag from the specification.
         None if head_manifest(client, repository, &tag, &scope).await?.is_some() => found.push(tag),
         None => {}
     }
     Ok(found)
 }
 
-/// `None` where the registry does not know the question.
+/// Returns `None` if the registry does not support the referrers API.
 async fn referrers(
     client: &RegistryClient,
     repository: &str,
@@ -54,14 +54,14 @@ async fn referrers(
     let list = format!("{repository}/referrers/{image}");
     let pages: Vec<Page> = match client.pages(&list, repository, &doing, &TokenScope::pull(repository)).await {
         Ok(pages) => pages,
-        // Some registries answer every address that they do not know with a page for people.
+        // Some registries answer every unknown URL with a web page.
         Err(RegistryError::Protocol { .. } | RegistryError::Refused { .. } | RegistryError::Forbidden { .. }) => {
             return Ok(None);
         }
         Err(error) if error.is_not_found() => return Ok(None),
         Err(error) => return Err(error),
     };
-    // Older kinds of manifests, and digests that are no SHA-256, cannot be carried.
+    // A bundle cannot contain older manifest types or digests other than SHA-256.
     let is_known = |one: &Referrer| ACCEPTED.contains(&one.media_type.as_str()) && one.digest.parse::<Digest>().is_ok();
     let found: Vec<String> =
         pages.into_iter().flat_map(|page| page.manifests).filter(is_known).map(|one| one.digest).collect();

@@ -1,7 +1,7 @@
-//! Logging in to a registry: no login, a password with each call, or tokens from a token server.
+//! Registry authentication: anonymous, a password with each request, or tokens from a token server.
 //!
-//! Formats: RFC 7235 for challenges, RFC 7617 for Basic, and the distribution project's token authentication
-//! specification for Bearer. A wrong password is tried once: accounts get locked otherwise.
+//! Formats: RFC 7235 for challenges, RFC 7617 for Basic, and the distribution project's token authentication specification for Bearer. A
+//! wrong password is tried only once, so that the account is not locked.
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Mutex;
@@ -15,13 +15,13 @@ use secrecy::{ExposeSecret, SecretString};
 
 use super::registry::RegistryAccess;
 
-/// The user name of a login whose password is an identity token, as Docker's credential helpers have it.
+/// The user name that marks the password as an identity token, as in Docker's credential helpers.
 pub const IDENTITY_TOKEN: &str = "<token>";
 
-/// The life of a token whose server does not say (token specification, "expires_in").
+/// The default token lifetime in seconds (token specification, "expires_in").
 const USUAL_LIFE: u64 = 60;
 
-/// What a call needs to be allowed, as scopes of the token specification.
+/// The permissions that a request needs, as scopes of the token specification.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct TokenScope(pub Vec<String>);
 
@@ -34,14 +34,14 @@ impl TokenScope {
         Self(vec![format!("repository:{repository}:pull,push")])
     }
 
-    /// Reading another repository too, for mounting a blob of it.
+    /// Adds pull access to another repository, for mounting a blob from it.
     pub fn and_pull(mut self, repository: &str) -> Self {
         self.0.push(format!("repository:{repository}:pull"));
         self
     }
 }
 
-/// What a registry wants to see with each call.
+/// The authentication scheme that a registry requires.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Scheme {
     Open,
@@ -49,20 +49,20 @@ pub(super) enum Scheme {
     Bearer { realm: Url, service: Option<String> },
 }
 
-/// What is sent with a call.
+/// The authorization sent with a request.
 #[derive(Clone)]
 pub(super) struct Authorization {
     pub value: HeaderValue,
-    /// Whether it was obtained for this very call, so that asking again would not help.
+    /// Whether it was obtained for this very request, so that renewing it would not help.
     pub fresh: bool,
 }
 
-/// The login to one registry.
+/// The credentials and authentication state for one registry.
 pub(super) struct Auth {
     username: Option<String>,
     password: Option<SecretString>,
     state: Mutex<AuthState>,
-    /// Held while a login is under way, so that many calls at once make one.
+    /// Held during a login, so that concurrent requests share one login.
     pub login: tokio::sync::Mutex<()>,
 }
 
@@ -90,11 +90,11 @@ impl Auth {
     }
 
     fn state(&self) -> std::sync::MutexGuard<'_, AuthState> {
-        // The state is whole between any two statements, so a panic elsewhere does not spoil it.
+        // The state is consistent between any two statements, so a poisoned lock is safe to use.
         self.state.lock().unwrap_or_else(std::sync::PoisonError::into_inner)
     }
 
-    /// The token that a registry gave in place of a password, to get others with (OAuth 2.0, "Refreshing an Access Token").
+    /// Returns the identity token, which replaces a password for getting access tokens (OAuth 2.0, "Refreshing an Access Token").
     pub fn identity_token(&self) -> Option<&SecretString> {
         self.password.as_ref().filter(|_| self.username.as_deref() == Some(IDENTITY_TOKEN))
     }
@@ -119,7 +119,7 @@ impl Auth {
         self.state().refused = true;
     }
 
-    /// The header that sends user name and password themselves.
+    /// Returns the Basic authorization header.
     pub fn basic(&self) -> Option<HeaderValue> {
         let username = self.username.as_deref().filter(|name| *name != IDENTITY_TOKEN)?;
         let password = self.password.as_ref().map_or("", |password| password.expose_secret());
@@ -129,7 +129,7 @@ impl Auth {
         Some(value)
     }
 
-    /// A token for this scope that is still good for a call.
+    /// Returns an unexpired token for this scope.
     pub fn token(&self, scope: &TokenScope) -> Option<HeaderValue> {
         let state = self.state();
         state.tokens.get(scope).filter(|token| token.until > Instant::now()).map(|token| token.value.clone())
@@ -140,7 +140,7 @@ impl Auth {
         self.state().tokens.insert(scope.clone(), RegistryToken { value, until });
     }
 
-    /// Forgets a token that the registry did not take, unless another has come since.
+    /// Forgets a token that the registry rejected, unless it has already been replaced.
     pub fn forget(&self, scope: &TokenScope, value: &HeaderValue) {
         let mut state = self.state();
         if state.tokens.get(scope).is_some_and(|token| token.value == *value) {
@@ -149,7 +149,7 @@ impl Auth {
     }
 }
 
-/// What a token server answers.
+/// The response of a token server.
 #[derive(serde::Deserialize)]
 struct TokenAnswer {
     token: Option<SecretString>,
@@ -157,20 +157,20 @@ struct TokenAnswer {
     expires_in: Option<u64>,
 }
 
-/// Reads a token server's answer: the header to send, and for how long.
+/// Parses a token response into the header to send and its lifetime.
 pub(super) fn read_token(body: &[u8]) -> Option<(HeaderValue, Duration)> {
     let answer: TokenAnswer = serde_json::from_slice(body).ok()?;
     let usable = |token: &SecretString| !token.expose_secret().is_empty();
     let token = answer.token.filter(usable).or(answer.access_token.filter(usable))?;
     let mut value = HeaderValue::from_str(&format!("Bearer {}", token.expose_secret())).ok()?;
     value.set_sensitive(true);
-    // Some servers say 0 or leave it out and mean the usual life.
+    // Some servers send 0 or omit the field to mean the default lifetime.
     let life = answer.expires_in.unwrap_or(USUAL_LIFE).clamp(USUAL_LIFE, 24 * 3600);
-    // A call that starts with a token must also reach the registry with it.
+    // Expire early, so that the token is still valid when the request reaches the registry.
     Some((value, Duration::from_secs(life - life.min(100) / 10)))
 }
 
-/// The scheme to use among those that a 401 offers; `None` where none is known.
+/// Chooses among the schemes that a 401 offers. Returns `None` if none is supported.
 pub(super) fn choose_scheme(headers: &[String]) -> Option<Scheme> {
     let offers: Vec<Challenge> = headers.iter().flat_map(|header| read_challenges(header)).collect();
     let bearer = offers.iter().filter(|offer| offer.scheme == "bearer").find_map(|offer| {
@@ -189,7 +189,7 @@ struct Challenge {
     parameters: BTreeMap<String, String>,
 }
 
-/// Reads one `WWW-Authenticate` header, which may hold several challenges (RFC 7235, section 4.1).
+/// Parses one `WWW-Authenticate` header, which may have several challenges (RFC 7235, section 4.1).
 fn read_challenges(header: &str) -> Vec<Challenge> {
     let mut found: Vec<Challenge> = Vec::new();
     let mut rest = header;
@@ -198,7 +198,7 @@ fn read_challenges(header: &str) -> Vec<Challenge> {
         let end = rest.find([' ', '\t', ',', '=', '"']).unwrap_or(rest.len());
         let (word, after) = rest.split_at(end);
         if word.is_empty() {
-            // Nothing left, or nothing that can be read.
+            // The rest is empty or malformed.
             return found;
         }
         rest = after.trim_start_matches([' ', '\t']);

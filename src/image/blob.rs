@@ -1,4 +1,4 @@
-//! Reading one blob, over as many connections as it takes.
+//! Reads one blob, reconnecting as needed.
 
 use bytes::{Bytes, BytesMut};
 use futures::stream::{BoxStream, StreamExt, TryStreamExt};
@@ -15,10 +15,10 @@ use super::manifest::{Descriptor, DocumentError, LARGEST_DOCUMENT};
 use super::retry;
 use super::transport::Call;
 
-/// The bytes of a blob from `offset` to its end, in order. Whoever takes them checks the digest.
+/// Streams a blob from `offset` to its end. The caller must check the digest.
 ///
-/// A connection that breaks is taken up again where it broke; a registry that cannot do that sends the blob again and
-/// the part that is here already is passed over. The stream gives exactly `size - offset` bytes or an error.
+/// Resumes after a broken connection. If the registry cannot resume, it sends the blob again and the bytes already received are skipped.
+/// The stream yields exactly `size - offset` bytes or an error.
 pub fn fetch_blob(
     client: &RegistryClient,
     repository: &str,
@@ -41,7 +41,7 @@ pub fn fetch_blob(
         .boxed()
 }
 
-/// A blob of at most [`LARGEST_DOCUMENT`] bytes, checked against its digest.
+/// Fetches a blob of at most [`LARGEST_DOCUMENT`] bytes and checks its digest.
 pub async fn fetch_whole(client: &RegistryClient, repository: &str, blob: &Descriptor) -> Result<Bytes, RegistryError> {
     if blob.size > LARGEST_DOCUMENT {
         let image = format!("{repository} ({})", blob.digest);
@@ -68,13 +68,13 @@ struct Reading {
     subject: FailedAction,
     digest: Digest,
     size: u64,
-    /// Of the next byte to give.
+    /// Offset of the next byte to yield.
     position: u64,
-    /// The answer that is being read, and how many of its bytes are to be passed over.
+    /// The current response, and the number of its bytes to skip.
     open: Option<(Response, u64, Pace)>,
-    /// Breaks since there was progress worth the name.
+    /// Failures since the last significant progress.
     failures: u32,
-    /// Bytes since the last break.
+    /// Bytes received since the last failure.
     since: u64,
 }
 
@@ -96,7 +96,7 @@ impl Reading {
                     if !bytes.is_empty() {
                         self.position += bytes.len() as u64;
                         self.since += bytes.len() as u64;
-                        // One byte for each connection is no progress.
+                        // One byte per connection does not count as progress.
                         if self.since >= self.client.transport().patience.least {
                             self.failures = 0;
                         }
@@ -147,7 +147,7 @@ impl Reading {
     }
 }
 
-/// The first byte of a partial answer (RFC 9110, section 14.4).
+/// Returns the start offset of a partial response (RFC 9110, section 14.4).
 fn begins_at(response: &Response) -> Option<u64> {
     let range = response.headers().get(CONTENT_RANGE)?.to_str().ok()?;
     range.strip_prefix("bytes ")?.split_once('-')?.0.trim().parse().ok()

@@ -1,4 +1,4 @@
-//! The client of one registry: calls with login, patience and retries.
+//! The client for one registry: requests with authentication, timeouts and retries.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -11,7 +11,7 @@ use super::registry::RegistryAccess;
 use super::retry;
 use super::transport::{Call, Transport, challenges};
 
-/// The client of one registry, with one login. Cheap to clone; all clones share connections and tokens.
+/// A client for one registry and one set of credentials. Cheap to clone; all clones share connections and tokens.
 #[derive(Clone)]
 pub struct RegistryClient {
     pub(super) inner: Arc<Inner>,
@@ -23,21 +23,20 @@ pub(super) struct Inner {
 }
 
 impl RegistryClient {
-    /// Sets up TLS and connects nowhere yet.
+    /// Sets up TLS without connecting.
     pub fn new(access: &RegistryAccess) -> Result<Self, RegistryError> {
         let transport = Transport::new(access)?;
         Ok(Self { inner: Arc::new(Inner { transport, auth: Auth::new(access) }) })
     }
 
-    /// The registry, as in references.
+    /// Returns the registry host as written in image references.
     pub fn host(&self) -> &str {
         self.transport().host()
     }
 
-    /// Checks that the registry answers and takes the credentials, where there are any.
+    /// Checks that the registry responds and accepts the credentials, if any.
     ///
-    /// A registry with a token server gives its verdict when a token is asked for; one is asked for here, without
-    /// any scope.
+    /// A registry with a token server checks credentials when it issues a token, so this requests one without a scope.
     pub async fn login(&self) -> Result<(), RegistryError> {
         let call = Call::new(Method::GET, self.transport().url("")?, self.subject("", "logging in"));
         self.call(&call, &TokenScope::default()).await.map(|_| ())
@@ -52,14 +51,14 @@ impl RegistryClient {
         FailedAction { host, repository: repository.to_string(), action: action.into(), proxy }
     }
 
-    /// Makes a call until it succeeds or there is no sense in another attempt. Only a success is returned.
+    /// Sends a request, retrying while that may help. Returns only successful responses.
     pub(super) async fn call(&self, call: &Call<'_>, scope: &TokenScope) -> Result<Response, RegistryError> {
         let mut renewed = false;
         let mut attempt = 1;
         loop {
             let (error, asked) = match self.attempt(call, scope, &mut renewed).await {
                 Ok(Some(response)) => return Ok(response),
-                // The login has been renewed; that is no failed attempt.
+                // The authorization was renewed, which does not count as a failed attempt.
                 Ok(None) => continue,
                 Err(failed) => failed,
             };
@@ -71,8 +70,8 @@ impl RegistryClient {
         }
     }
 
-    /// Makes a call of the registry's own API, which takes name and password with each, until it answers with success or one of
-    /// the statuses `but`.
+    /// Calls the registry's own API, which takes the user name and password with each request. Retries until the status is a success or one
+    /// of `but`.
     pub(super) async fn call_with_password(&self, call: &Call<'_>, but: &[u16]) -> Result<Response, RegistryError> {
         let password = self.inner.auth.basic();
         let mut attempt = 1;
@@ -95,7 +94,8 @@ impl RegistryClient {
         }
     }
 
-    /// One attempt. `None`: the login was renewed, try at once. An error comes with the pause that was asked for.
+    /// Makes one attempt. `None` means that the authorization was renewed and the caller should retry immediately. An error includes the
+    /// delay that the server requested.
     async fn attempt(
         &self,
         call: &Call<'_>,
@@ -107,7 +107,7 @@ impl RegistryClient {
         let authorization = self.authorization(call, scope).await.map_err(plain)?;
         let value = authorization.as_ref().map(|authorization| &authorization.value);
         let response = self.transport().send(call, value).await.map_err(plain)?;
-        // A redirect that is not followed is an answer too; see Transport::send.
+        // A redirect that is not followed is a valid response too; see Transport::send.
         if response.status().is_success() || call.method == Method::HEAD && response.status().is_redirection() {
             return Ok(Some(response));
         }
@@ -119,7 +119,7 @@ impl RegistryClient {
         let asked = crate::retry::asked(response.headers());
         let sent = authorization.is_some() && auth.has_credentials();
         let error = match self.transport().refusal(response, &call.subject, sent).await {
-            // The token server took the credentials, so what is wrong is not the password.
+            // The token server accepted the credentials, so the password is not the problem.
             RegistryError::Unauthorized { subject, said, credentials: true }
                 if matches!(auth.scheme(), Some(Scheme::Bearer { .. })) =>
             {
@@ -130,7 +130,7 @@ impl RegistryClient {
         Err((error, asked))
     }
 
-    /// After a 401: whether there is another login to try.
+    /// Handles a 401. Returns whether there is a new authorization to try.
     fn renew(&self, response: &Response, scope: &TokenScope, sent: Option<&Authorization>) -> bool {
         let auth = &self.inner.auth;
         if !self.transport().is_own(response.url()) {
@@ -138,7 +138,7 @@ impl RegistryClient {
         }
         let offered = auth::choose_scheme(&challenges(response));
         match (sent, offered) {
-            // The registry as a whole was open, and this call is not.
+            // The registry allows anonymous access in general, but not for this request.
             (None, Some(scheme @ Scheme::Bearer { .. })) => {
                 auth.learn(scheme);
                 true

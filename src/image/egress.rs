@@ -1,7 +1,7 @@
-//! Where the client of a registry connects, and who sees the registry's credentials.
+//! Controls where a registry client may connect, and which hosts see the registry's credentials.
 //!
-//! Registries name other addresses all the time: their token server, the store of their blobs, the place of an upload. Every
-//! request passes [`super::gate`] before a connection is made.
+//! Registries often point to other URLs: their token server, their blob store, an upload location. Every request passes [`super::gate`]
+//! before a connection is made.
 
 use std::fmt;
 use std::net::IpAddr;
@@ -9,17 +9,17 @@ use std::sync::Arc;
 
 use reqwest::Url;
 
-/// Which hosts may be asked when a registry names them.
+/// The hosts that may be contacted if a registry points to them.
 #[derive(Clone, Debug)]
 pub enum Egress {
-    /// Inside the gap: the registry itself and these hosts. Proxies of the environment are not used.
+    /// Inside the air gap: only the registry and these hosts. Proxies from the environment are not used.
     Inside {
         allowed: Vec<AllowedHost>,
-        /// Where the user allows a further host, for messages: "with --allow-host", "in spec.…".
+        /// How the user can allow another host, for messages: "with --allow-host", "in spec.…".
         setting: String,
     },
-    /// On the connected side: every host, and with the proxies of the environment. `trusted` are those that the user
-    /// names as the registry's own.
+    /// On the connected side: any host, using the proxies from the environment. `trusted` lists the hosts that the user declares as the
+    /// registry's own.
     Connected { trusted: Vec<AllowedHost> },
 }
 
@@ -30,7 +30,7 @@ impl Default for Egress {
 }
 
 impl Egress {
-    /// The connected side, where nothing is said about further hosts.
+    /// The connected side, with no additional trusted hosts.
     pub fn connected() -> Self {
         Self::Connected { trusted: Vec::new() }
     }
@@ -39,7 +39,7 @@ impl Egress {
         matches!(self, Self::Connected { .. })
     }
 
-    /// The hosts that the user named, with the addresses that need no DNS.
+    /// Returns the hosts that the user listed, with any fixed addresses.
     pub fn hosts(&self) -> &[AllowedHost] {
         match self {
             Self::Inside { allowed, .. } => allowed,
@@ -48,22 +48,22 @@ impl Egress {
     }
 }
 
-/// A host that a registry may lead to, at any port.
+/// A host that a registry may point to, on any port.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AllowedHost {
     /// A name, or an address.
     pub name: String,
-    /// Where the name is, so that DNS is not asked.
+    /// A fixed address for the name, which bypasses DNS.
     pub address: Option<IpAddr>,
 }
 
 impl AllowedHost {
-    /// A host that is found as its name says.
+    /// A host without a fixed address.
     pub fn named(name: impl Into<String>) -> Self {
         Self { name: name.into(), address: None }
     }
 
-    /// As addresses of the HTTP library spell it.
+    /// Returns the host as the HTTP library writes it in URLs.
     fn spelled(&self) -> Option<String> {
         let name = match self.name.parse() {
             Ok(IpAddr::V6(address)) => format!("[{address}]"),
@@ -73,29 +73,29 @@ impl AllowedHost {
     }
 }
 
-/// The hosts that belong to a registry beside its own, as addresses of the HTTP library spell them.
+/// The additional hosts of a registry, as the HTTP library writes them in URLs.
 #[derive(Clone, Debug)]
 pub(super) struct RegistryHosts(Arc<[String]>);
 
 impl RegistryHosts {
-    /// Leaves out what is no host.
+    /// Skips invalid host names.
     pub fn new(allowed: &[AllowedHost]) -> Self {
         Self(allowed.iter().filter_map(AllowedHost::spelled).collect())
     }
 
-    /// Whether the registry at `registry` may lead to `url`: to its own host, to others of its domain, and to these, at any port.
+    /// Whether `registry` may point to `url`. Allows its own host, other hosts in its domain, and these hosts, on any port.
     pub fn may_lead(&self, registry: &Url, url: &Url) -> bool {
         let (Some(own), Some(host)) = (registry.host_str(), url.host_str()) else { return false };
         own == host || of_one_domain(own, host) || self.0.iter().any(|known| known == host)
     }
 }
 
-/// Whether a host is in the domain that the registry is in: `auth.corp.example` beside `registry.corp.example`.
+/// Whether a host is in the registry's domain, as `auth.corp.example` is for `registry.corp.example`.
 fn of_one_domain(registry: &str, host: &str) -> bool {
     let Some((_, domain)) = registry.split_once('.').filter(|_| registry.parse::<IpAddr>().is_err()) else {
         return false;
     };
-    // Below `co.uk` and its like everybody is somebody else.
+    // Domains under a public suffix such as `co.uk` have different owners.
     let labels: Vec<&str> = domain.rsplit('.').collect();
     let least =
         if matches!(labels.as_slice(), [top, second, ..] if top.len() == 2 && second.len() <= 3) { 3 } else { 2 };
@@ -127,14 +127,14 @@ mod tests {
     }
 }
 
-/// What is wrong with an address that a registry named.
+/// Why a URL that a registry pointed to is blocked.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Barred {
-    /// No user has allowed this host. `setting` is where that is done; it may be empty.
+    /// The user has not allowed this host. `setting` says how to allow it, and may be empty.
     Host { setting: String },
-    /// The registry is behind a jump host, and the way through it ends at the registry.
+    /// The registry is behind a jump host, and the tunnel leads only to the registry.
     Jump,
-    /// The user name and password would go there without TLS.
+    /// The user name and password would be sent without TLS.
     PlainPassword,
 }
 

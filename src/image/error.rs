@@ -1,4 +1,4 @@
-//! What can go wrong between `kk` and a registry.
+//! Registry errors.
 
 use std::error::Error;
 use std::fmt;
@@ -12,16 +12,16 @@ use super::egress::Barred;
 use super::manifest::DocumentError;
 use super::tls::TlsError;
 
-/// What was being done when something failed: for messages.
+/// The operation that failed, for messages.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FailedAction {
-    /// The registry, as in references.
+    /// The registry host, as written in image references.
     pub host: String,
-    /// The repository; empty for calls to the registry as a whole.
+    /// The repository; empty for requests to the registry as a whole.
     pub repository: String,
     /// "reading manifest v1.2", "uploading blob sha256:…".
     pub action: String,
-    /// Host and port of the proxy that the registry is asked by.
+    /// Host and port of the proxy used for the registry.
     pub proxy: Option<String>,
 }
 
@@ -39,12 +39,12 @@ impl fmt::Display for FailedAction {
     }
 }
 
-/// What the registry itself gave as a reason (distribution specification, "Error Codes"); both may be empty.
+/// The reason that the registry gave (distribution specification, "Error Codes"). Both fields may be empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RegistryReason {
     /// `MANIFEST_UNKNOWN`, `DENIED`, …
     pub code: String,
-    /// The registry's words, cut to a length that fits a message.
+    /// The registry's message, truncated.
     pub message: String,
 }
 
@@ -59,18 +59,18 @@ impl fmt::Display for RegistryReason {
     }
 }
 
-/// What is wrong with a registry's certificate, as far as it can be told.
+/// The problem with a registry's certificate, as far as it can be determined.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CertificateProblem {
-    /// Signed by a CA that is not believed.
+    /// Signed by an untrusted CA.
     UnknownIssuer,
-    /// Made for other names.
+    /// Issued for other names.
     OtherName,
-    /// Not valid now; a clock may be wrong as well.
+    /// Outside its validity period, or a clock is wrong.
     Expired,
-    /// The other side does not speak TLS; most often it speaks plain HTTP.
+    /// The server does not speak TLS, usually because it speaks plain HTTP.
     NotTls,
-    /// It asks for a client certificate, and got none or one that it does not take.
+    /// The server requires a client certificate, which was missing or rejected.
     Client,
     Other,
 }
@@ -88,14 +88,14 @@ impl fmt::Display for CertificateProblem {
     }
 }
 
-/// Why a registry did not do what it was asked for. Never holds credentials or the query of a URL.
+/// A failed registry operation. Never contains credentials or the query of a URL.
 #[derive(Debug, thiserror::Error)]
 pub enum RegistryError {
     /// The registry's name or address cannot be used.
     #[error("\"{host}\" cannot be used as a registry: {reason}")]
     Address { host: String, reason: String },
 
-    /// The trust in the registry's certificate could not be set up.
+    /// The TLS trust settings could not be set up.
     #[error("TLS for registry {host} could not be set up")]
     TlsSetup {
         host: String,
@@ -103,7 +103,7 @@ pub enum RegistryError {
         source: TlsError,
     },
 
-    /// A Harbor takes images into projects that are there, and this account may not make one.
+    /// Harbor accepts images only into existing projects, and this account may not create one.
     #[error("Harbor {host} has no project {project}, and this account may not create it")]
     NoProject {
         host: String,
@@ -129,19 +129,19 @@ pub enum RegistryError {
         source: Box<dyn Error + Send + Sync>,
     },
 
-    /// Nothing was heard for too long.
+    /// The registry sent nothing for too long.
     #[error("registry {} did not answer for {seconds} s ({subject})", subject.host)]
     Timeout { subject: Box<FailedAction>, seconds: u64 },
 
-    /// Bytes moved, but hardly any.
+    /// The transfer was too slow.
     #[error("registry {} is too slow ({subject}): {slow}", subject.host)]
     Slow { subject: Box<FailedAction>, slow: TooSlow },
 
-    /// The registry named an address that must not be asked, or not with the login.
+    /// The registry pointed to a URL that must not be contacted, or not with the credentials.
     #[error("registry {} named another address, at host {named}, and kk did not connect to it ({subject}): {barred}", subject.host)]
     Barred { subject: Box<FailedAction>, named: String, barred: Box<Barred> },
 
-    /// The connection broke in the middle.
+    /// The connection broke during the transfer.
     #[error("the connection to registry {} broke ({subject})", subject.host)]
     Transport {
         subject: Box<FailedAction>,
@@ -149,11 +149,11 @@ pub enum RegistryError {
         source: Box<dyn Error + Send + Sync>,
     },
 
-    /// 401: a login is needed, or the one given is wrong.
+    /// 401: credentials are missing or wrong.
     #[error("registry {} {} ({subject}){said}", subject.host, if *credentials { "refuses the user name and password" } else { "requires credentials" })]
     Unauthorized { subject: Box<FailedAction>, credentials: bool, said: Box<RegistryReason> },
 
-    /// 403: the login is right and may not do this.
+    /// 403: the credentials are valid but lack permission.
     #[error("registry {} does not allow this ({subject}){said}", subject.host)]
     Forbidden { subject: Box<FailedAction>, said: Box<RegistryReason> },
 
@@ -165,11 +165,11 @@ pub enum RegistryError {
     #[error("registry {} limits the request rate ({subject}){said}", subject.host)]
     TooManyRequests { subject: Box<FailedAction>, said: Box<RegistryReason> },
 
-    /// 5xx, and trying again did not help.
+    /// 5xx, and retries did not help.
     #[error("registry {} failed with HTTP {status} ({subject}){said}", subject.host)]
     Server { subject: Box<FailedAction>, status: u16, said: Box<RegistryReason> },
 
-    /// 413: what stands before the registry takes no upload of this size.
+    /// 413: a proxy in front of the registry rejects uploads of this size.
     #[error(
         "registry {} refuses requests of this size ({}): a proxy in front of it limits them (nginx: client_max_body_size 0)",
         subject.host, quantity::bytes(*size)
@@ -180,11 +180,11 @@ pub enum RegistryError {
     #[error("registry {} refused with HTTP {status} ({subject}){said}", subject.host)]
     Refused { subject: Box<FailedAction>, status: u16, said: Box<RegistryReason> },
 
-    /// An answer that the distribution specification does not allow.
+    /// A response that violates the distribution specification.
     #[error("registry {} gave an answer that cannot be used ({subject}): {reason}", subject.host)]
     Protocol { subject: Box<FailedAction>, reason: String },
 
-    /// A manifest or index that cannot be read.
+    /// A manifest or index that cannot be parsed.
     #[error("the manifest of {image} cannot be read")]
     Manifest {
         image: String,
@@ -192,15 +192,15 @@ pub enum RegistryError {
         source: DocumentError,
     },
 
-    /// The image is not made for every architecture that was asked for.
+    /// The image is not available for every requested architecture.
     #[error("{image} is not there for {}; it is there for {}", missing.join(", "), if available.is_empty() { "no platform".to_string() } else { available.join(", ") })]
     MissingPlatform { image: String, missing: Vec<String>, available: Vec<String> },
 
-    /// Bytes that are not what their digest says.
+    /// Content that does not match its digest.
     #[error("registry {} sent wrong data ({subject}): expected {expected}, got {found}", subject.host)]
     Digest { subject: Box<FailedAction>, expected: Digest, found: Digest },
 
-    /// The bytes to push could not be read on this side.
+    /// The content to push could not be read locally.
     #[error("blob {digest} of {image} could not be read")]
     Source {
         image: String,
@@ -209,8 +209,7 @@ pub enum RegistryError {
         source: std::io::Error,
     },
 
-    /// The registry does not take an index of which only some platforms are there, and the image is asked for by
-    /// the digest of that index.
+    /// The registry rejects an index with missing platforms, and the image is referenced by the digest of that index.
     #[error(
         "registry {host} rejects an incomplete index: that of {image} also names {}, and an image that is named by \
          digest cannot be reduced{said}",
@@ -219,13 +218,13 @@ pub enum RegistryError {
     SparseIndex {
         host: String,
         image: String,
-        /// What the index names and nobody here has.
+        /// The entries of the index that are not available here.
         lacking: Vec<String>,
         said: Box<RegistryReason>,
     },
 }
 
-/// Whether what came is no HTTP, such as a header with control characters. Asking again brings the same.
+/// Whether the response is invalid HTTP, such as a header with control characters. A retry would get the same.
 pub fn is_no_http(error: &(dyn Error + 'static)) -> bool {
     let mut cause = Some(error);
     while let Some(error) = cause {
@@ -237,7 +236,7 @@ pub fn is_no_http(error: &(dyn Error + 'static)) -> bool {
     false
 }
 
-/// The first of these, and how many there are besides.
+/// Lists the first few names and counts the rest.
 pub fn few(names: &[String]) -> String {
     const FEW: usize = 5;
     match names.len().checked_sub(FEW) {
@@ -247,7 +246,7 @@ pub fn few(names: &[String]) -> String {
 }
 
 impl RegistryError {
-    /// Whether it says something of one image and not of the registry, so that others can still be pushed.
+    /// Whether the error concerns one image rather than the registry, so that other images can still be pushed.
     pub fn is_of_image(&self) -> bool {
         match self {
             Self::SparseIndex { .. }
@@ -268,7 +267,7 @@ impl RegistryError {
         matches!(self, Self::Unauthorized { .. })
     }
 
-    /// What it says of the registry, whatever was asked: the same for all images there. `None` where it is about one thing.
+    /// Describes a failure of the whole registry, the same for all its images. Returns `None` if the error concerns one item.
     pub fn of_registry(&self) -> Option<String> {
         match self {
             Self::Unauthorized { subject, credentials: true, .. } => {
@@ -288,7 +287,7 @@ impl RegistryError {
         }
     }
 
-    /// Whether the same call may succeed if it is made again.
+    /// Whether a retry may succeed.
     pub fn is_transient(&self) -> bool {
         match self {
             Self::Connect { .. } | Self::Timeout { .. } | Self::Slow { .. } | Self::Transport { .. } => true,

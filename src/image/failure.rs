@@ -1,11 +1,11 @@
-//! What an HTTP failure says: a registry's own words, and the cause inside a broken connection.
+//! Extracts details from HTTP failures: the registry's own message, and the cause of a broken connection.
 
 use std::error::Error;
 
 use super::error::{CertificateProblem, RegistryReason};
 use crate::printable;
 
-/// Reads the error body of the distribution specification; any other text is kept as the message.
+/// Parses the error body of the distribution specification. Any other text is kept as the message.
 pub(super) fn said(body: &[u8]) -> RegistryReason {
     let clip = |text: &str| printable::value(&text.split_whitespace().collect::<Vec<_>>().join(" "));
     if let Ok(envelope) = serde_json::from_slice::<oci_distribution::errors::OciEnvelope>(body) {
@@ -14,7 +14,7 @@ pub(super) fn said(body: &[u8]) -> RegistryReason {
         return RegistryReason { code: clip(&code.unwrap_or_default()), message: clip(&first.message) };
     }
     let text = String::from_utf8_lossy(body);
-    // A proxy's error page says nothing that is worth a person's time.
+    // Drop a proxy's HTML error page: it has no useful information.
     let message = if text.trim_start().starts_with('<') { String::new() } else { clip(&text) };
     RegistryReason { code: String::new(), message }
 }
@@ -25,7 +25,7 @@ pub(super) fn certificate_problem(error: &reqwest::Error) -> Option<CertificateP
         if let Some(found) = error.downcast_ref::<rustls::Error>() {
             return Some(classify(found));
         }
-        // An I/O error names its inner error's cause as its own, and so hides the inner error itself.
+        // `io::Error::source` returns the source of the wrapped error, and so skips that error itself.
         let inner = error.downcast_ref::<std::io::Error>().and_then(std::io::Error::get_ref);
         cause = match inner {
             Some(inner) => Some(inner),
@@ -47,7 +47,7 @@ fn classify(error: &rustls::Error) -> CertificateProblem {
             _ => CertificateProblem::Other,
         },
         rustls::Error::InvalidMessage(_) => CertificateProblem::NotTls,
-        // TLS 1.2 has no alert for a certificate that is not there: servers send the one for a bad certificate (RFC 5246, 7.4.6).
+        // TLS 1.2 has no alert for a missing certificate, so servers send the one for a bad certificate (RFC 5246, 7.4.6).
         rustls::Error::AlertReceived(
             Alert::CertificateRequired
             | Alert::BadCertificate

@@ -1,11 +1,11 @@
-//! Holds each request of a registry's client to its [`Egress`], before a connection is made or a name is looked up.
+//! Checks each request of a registry client against its [`Egress`], before any connection or DNS lookup.
 
 use reqwest::Url;
 
 use super::egress::{Barred, Egress, RegistryHosts};
 use super::registry::RegistryAccess;
 
-/// What a request may show of the login.
+/// Whether a request may include the credentials.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum ShownLogin {
     Credentials,
@@ -17,9 +17,9 @@ pub(super) struct Gate {
     base: Url,
     egress: Egress,
     hosts: RegistryHosts,
-    /// Every connection ends at the registry, whatever its address says.
+    /// Every connection goes to the registry, whatever the URL says.
     one_way: bool,
-    /// The user does without TLS, or without checking it.
+    /// The user has disabled TLS or its verification.
     lenient: bool,
 }
 
@@ -34,13 +34,13 @@ impl Gate {
         }
     }
 
-    /// Whether this address is the registry's own.
+    /// Whether this URL has the registry's own origin.
     pub fn is_own(&self, url: &Url) -> bool {
         url.origin() == self.base.origin()
     }
 
-    /// Whether a request to `url` may be made, and whether it may show the login. `realm` is the token server's address
-    /// where a token is asked for, which is to see user name and password as the registry would.
+    /// Checks whether a request to `url` is allowed, and whether it may include the credentials. For a token request, `realm` is the URL of
+    /// the token server, which may see the user name and password like the registry.
     pub fn check(&self, url: &Url, realm: Option<&Url>) -> Result<ShownLogin, Barred> {
         if self.is_own(url) {
             return Ok(ShownLogin::Credentials);
@@ -54,7 +54,7 @@ impl Gate {
         {
             return Err(Barred::Host { setting: setting.clone() });
         }
-        // Signed addresses of blob stores refuse a second authorization, and other hosts must not see it.
+        // Signed blob store URLs reject a second authorization, and other hosts must not see it.
         match realm {
             Some(realm) if realm.origin() == url.origin() => {
                 let safe = url.scheme() == "https" || self.lenient && known;

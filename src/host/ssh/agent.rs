@@ -1,4 +1,4 @@
-//! The keys of an SSH agent, which signs with them and gives none away.
+//! The keys of an SSH agent, which signs with them without revealing them.
 
 use std::path::{Path, PathBuf};
 
@@ -7,16 +7,16 @@ use russh::keys::agent::client::AgentClient;
 use russh::keys::ssh_key::public::KeyData;
 use russh::keys::{PublicKey, load_public_key};
 
-/// What an agent holds; nothing where there is none.
+/// The keys of an agent; empty if there is no agent.
 #[derive(Default)]
 pub(super) struct Agent {
     socket: PathBuf,
     identities: Vec<AgentIdentity>,
-    /// Why it cannot be used.
+    /// Why the agent cannot be used.
     pub trouble: Option<String>,
 }
 
-/// One of its keys, and where it is asked to sign.
+/// An agent key, with the socket for signing requests.
 #[derive(Clone)]
 pub(super) struct AgentKey {
     pub identity: Box<AgentIdentity>,
@@ -34,8 +34,8 @@ impl Agent {
         Self { socket: socket.to_owned(), identities, trouble }
     }
 
-    /// Takes out the keys that a file is for: its public half is the file itself, or is beside it. So people choose among many keys, and
-    /// so they name one that has a passphrase.
+    /// Removes and returns the keys that match a file: either the file is the public key, or the public key is next to it. This is how
+    /// users select one of many keys, or a key with a passphrase.
     pub fn keys_of(&mut self, file: &Path) -> Vec<AgentKey> {
         let mut beside = file.as_os_str().to_owned();
         beside.push(".pub");
@@ -47,7 +47,7 @@ impl Agent {
         self.with_socket(named)
     }
 
-    /// The first of the keys that are left, in the order of the agent.
+    /// Returns up to `most` of the remaining keys, in the agent's order.
     pub fn others(self, most: usize) -> Vec<AgentKey> {
         let first = self.identities.iter().take(most).cloned().collect();
         self.with_socket(first)

@@ -21,38 +21,38 @@ use crate::printable;
 
 /// OpenSSH allows ten sessions on a connection; hardened hosts allow fewer.
 const CHANNELS: usize = 8;
-/// How often one channel may be refused before that is an error: after some 25 seconds, as a host that allows one session
-/// is not free before the script ends that holds it, and a loaded one counts it for a while longer.
+/// Maximum number of refusals when opening a channel, about 25 seconds in total. A host that allows one session is busy until the current
+/// script ends, and a loaded host counts that session a while longer.
 const MOST_REFUSALS: u32 = 40;
 
-/// A connection whose host key has been judged.
+/// A connection whose host key has been checked.
 pub(super) struct Connection {
     handle: Arc<Handle<SshHandler>>,
     permits: Arc<Semaphore>,
-    /// How many permits there are.
+    /// The current number of permits.
     limit: AtomicUsize,
     notes: Arc<Mutex<TransportNotes>>,
-    /// The connection to the jump host that this one runs through; it ends when nobody holds it.
+    /// The jump host connection that carries this one. It closes when its last user is dropped.
     jump: Option<Arc<Connection>>,
-    /// Its host, for messages.
+    /// The host name, for messages.
     name: String,
 }
 
-/// A wire to a target, and the connection that it runs through where there is a jump host.
+/// A stream to a target, with the jump host connection that carries it, if any.
 pub(super) struct TargetStream {
     pub wire: Box<dyn PortStream>,
     pub jump: Option<Arc<Connection>>,
 }
 
-/// Reaches the ports of targets; asked twice where a person was asked about a host key in between.
+/// Connects to the port of a target. Called a second time after the user is prompted about a host key.
 pub(super) trait DialTarget: Sync {
     fn dial<'a>(&'a self, target: &'a SshTarget) -> BoxFuture<'a, Result<TargetStream, MachineError>>;
 }
 
-/// What the transport learns while it works, for messages.
+/// Details that the transport records for error messages.
 #[derive(Default)]
 struct TransportNotes {
-    /// The key that the server showed, and what the files say about it.
+    /// The key that the server presented, and the result of the known-hosts check.
     shown: Option<(PublicKey, Result<HostKeyVerdict, KnownHostsError>)>,
     /// Why the connection ended.
     end: Option<String>,
@@ -105,7 +105,7 @@ impl client::Handler for SshHandler {
 }
 
 impl Connection {
-    /// Connects and judges the host key; asks where the policy says so.
+    /// Connects and checks the host key. Prompts the user if the policy requires it.
     pub async fn open(
         target: &SshTarget,
         known_hosts: &Arc<KnownHosts>,
@@ -115,7 +115,7 @@ impl Connection {
             Attempt::Open(connection) => return Ok(connection),
             Attempt::Unknown(key) => host_key::ask(target, known_hosts, key).await?,
         }
-        // A connection does not live for as long as a person may think, so a new one is made after the answer.
+        // A connection may time out while the user decides, so reconnect after the prompt.
         match Self::attempt(target, known_hosts, dialler).await? {
             Attempt::Open(connection) => Ok(connection),
             Attempt::Unknown(_) => Err(host_key::refused(
@@ -182,12 +182,12 @@ impl Connection {
         }
     }
 
-    /// For login; `None` once channels have been opened.
+    /// Returns the handle for logging in; `None` once channels have been opened.
     pub fn handle_mut(&mut self) -> Option<&mut Handle<SshHandler>> {
         Arc::get_mut(&mut self.handle)
     }
 
-    /// For what is no channel of a command.
+    /// Returns the handle for anything other than command channels.
     pub fn handle(&self) -> &Handle<SshHandler> {
         &self.handle
     }
@@ -197,7 +197,7 @@ impl Connection {
         self.handle.is_closed()
     }
 
-    /// Why the connection ended, as far as it is known. With a jump host's connection, those through it end.
+    /// Returns why the connection ended, as far as it is known. It also ends if its jump host connection does.
     pub async fn end(&self) -> String {
         let mut text = self.own_end().await;
         let mut jump = self.jump.as_ref();
@@ -209,7 +209,7 @@ impl Connection {
     }
 
     async fn own_end(&self) -> String {
-        // The reason is noted just after the channels hear of the end.
+        // The reason is recorded just after the channels see the disconnect.
         for _ in 0..20 {
             if let Some(end) = self.notes.lock().ok().and_then(|notes| notes.end.clone()) {
                 return end;
@@ -219,7 +219,7 @@ impl Connection {
         "the server closed it".to_string()
     }
 
-    /// Opens a channel; waits while as many are open as the host allows.
+    /// Opens a channel. Waits while the host's session limit is reached.
     pub async fn channel(&self) -> Result<Channel, russh::Error> {
         let mut refusals = 0;
         loop {
@@ -235,8 +235,7 @@ impl Connection {
                 Err((error, _)) => return Err(error),
             };
             refusals += 1;
-            // A session that just ended may still be counted; beyond that, this host allows fewer (MaxSessions), and
-            // the session makes do with what it has.
+            // A session that just ended may still be counted. If refusals continue, the host has a lower MaxSessions, so reduce the limit.
             tokio::time::sleep(Duration::from_millis(20 << refusals.min(5))).await;
             let fewer = |limit: usize| (limit > 1).then(|| limit - 1);
             if refusals > 1 && self.limit.fetch_update(Ordering::AcqRel, Ordering::Acquire, fewer).is_ok() {
@@ -245,9 +244,8 @@ impl Connection {
         }
     }
 
-    /// Asks for a session, in a task of its own: where the caller gives up before the server has answered, the session
-    /// that it opens is closed all the same. Nobody would know of it otherwise, and on a host that allows one, none
-    /// would be had again.
+    /// Opens a session in a separate task, so that it is still closed if the caller is cancelled before the server responds. A leaked
+    /// session would block a host that allows only one.
     async fn open_session(
         &self,
         permit: OwnedSemaphorePermit,

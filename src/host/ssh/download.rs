@@ -1,4 +1,4 @@
-//! Fetching bytes from a host, as root.
+//! Downloads files from a host as root.
 
 use std::io::{self, Write};
 use std::sync::Arc;
@@ -16,10 +16,10 @@ use crate::host::stream::{WAITING, drain};
 use crate::host::{MachineError, quote};
 use crate::redact;
 
-/// Downloads for [`crate::host::Machine::download`].
+/// Implements [`crate::host::Machine::download`].
 ///
-/// The file comes through standard output behind a marker, as the output of every script does: what a login shell or
-/// sudo print by themselves stands before it.
+/// Like all script output, the file follows a marker on standard output. Anything that the login shell or sudo prints comes before the
+/// marker.
 pub(super) async fn download(
     session: &Session,
     path: &str,
@@ -47,7 +47,7 @@ pub(super) async fn download(
     drop(taker);
     let written = writer.await.map_err(|error| failed(error.to_string()))?;
     match (ended, written) {
-        // The host's own words are better than the count of what came.
+        // Prefer the host's error message to a byte count mismatch.
         (Ok(finished), _) if finished.status != Some(0) => Err(failed(match tail(&finished.stderr).trim() {
             "" => format!("the command on the host exited with status {}", finished.status.unwrap_or(255)),
             said => redact::clean(said.lines().last().unwrap_or_default()),
@@ -58,7 +58,7 @@ pub(super) async fn download(
     }
 }
 
-/// A file that has another size by now is not sent at all.
+/// Returns the script that sends a file. It sends nothing if the size has changed.
 fn send(path: &str, size: u64) -> String {
     format!(
         "p={}\n[ -f \"$p\" ] || {{ echo 'there is no such file' >&2; exit 1; }}\nn=$(stat -L -c %s -- \"$p\") || exit 1\n\
@@ -67,8 +67,8 @@ fn send(path: &str, size: u64) -> String {
     )
 }
 
-/// Writes what comes behind the marker, on a thread for blocking work. Ends early when more comes than was announced:
-/// the command then finds nobody who takes its output.
+/// Writes the output after the marker, on a blocking thread. Stops early if more than the expected size arrives, which closes the command's
+/// output.
 fn write(
     chunks: mpsc::Receiver<Bytes>,
     marker: &str,

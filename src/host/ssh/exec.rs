@@ -1,4 +1,4 @@
-//! One command on one channel: what goes in, what comes out, how it ends.
+//! Runs one command on one channel: its input, output and exit status.
 
 use std::io;
 use std::time::Duration;
@@ -11,31 +11,30 @@ use tokio::sync::{OwnedSemaphorePermit, mpsc};
 
 use crate::host::machine::{KEPT_STDERR, LARGEST_STDERR, LARGEST_STDOUT};
 
-/// How long a channel may stay open and silent after its command has ended: a daemon that the command left behind may
-/// hold its standard output.
+/// How long a channel may stay open and silent after its command exits. A daemon that it started may keep its standard output open.
 const LINGER: Duration = Duration::from_secs(5);
 
-/// What a command reads.
+/// The standard input of a command.
 pub(super) enum Input {
-    /// These bytes; its standard input stays open after them until the command has ended.
+    /// These bytes. The input then stays open until the command exits.
     Held(Vec<u8>),
-    /// These bytes, then the end of file.
+    /// These bytes, then EOF.
     Once(Vec<u8>),
-    /// A stream, then the end of file. An error in it ends the command.
+    /// A stream, then EOF. An error in the stream ends the command.
     Stream(mpsc::Receiver<io::Result<Bytes>>),
 }
 
-/// How a command ended and what it printed.
+/// The exit status and output of a command.
 #[derive(Debug, Default)]
 pub(super) struct Finished {
-    /// Exit status. `None`: a signal ended it, or the connection did.
+    /// The exit status; `None` if a signal or a lost connection ended the command.
     pub status: Option<u32>,
     pub signal: Option<String>,
     pub stdout: Vec<u8>,
     pub stderr: Vec<u8>,
 }
 
-/// Why a command could not be run to its end.
+/// Why a command did not run to completion.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum ExecError {
     #[error("the server refuses to run commands")]
@@ -46,7 +45,7 @@ pub(super) enum ExecError {
     TooMuchComplaint,
     #[error("reading what is to be sent failed: {0}")]
     Source(io::Error),
-    /// Whoever was given the output takes no more; they know why.
+    /// The receiver of the output has stopped, and has its own error.
     #[error("its output is not read")]
     Unwanted,
     /// The connection is gone.
@@ -67,14 +66,14 @@ impl Channel {
         Self { reader, writer: Some(writer), permit: Some(permit) }
     }
 
-    /// Runs a command. The input is written by a task of its own: a command that ends without having read all of it
-    /// never opens the window again, and a writer would wait for that for ever.
+    /// Runs a command. A separate task writes the input, because a command that exits without reading it all never reopens the window, and
+    /// the write would block forever.
     pub async fn exec(self, command: &str, input: Input) -> Result<Finished, ExecError> {
         self.exec_into(command, input, None).await
     }
 
-    /// Runs a command; standard output is handed on as it comes where somebody takes it; [`Finished`] has none of it then.
-    /// Whoever takes it slowly slows the command down, through the channel's window.
+    /// Runs a command. If a receiver is given, standard output is streamed to it instead of being kept in [`Finished`]. A slow receiver
+    /// slows the command down through the channel window.
     pub async fn exec_into(
         mut self,
         command: &str,
@@ -136,7 +135,7 @@ impl Channel {
                     ended = true;
                 }
                 Some(ChannelMsg::Failure) => return Err(ExecError::Refused),
-                // The end of file may come before the exit status.
+                // EOF may come before the exit status.
                 Some(_) => {}
             }
         }
@@ -149,7 +148,7 @@ impl Channel {
 
 impl Drop for Channel {
     fn drop(&mut self) {
-        // russh does not close a channel that is dropped: the command would go on and its session stay taken.
+        // russh does not close a channel on drop, so the command would keep running and keep its session.
         let (Some(writer), permit) = (self.writer.take(), self.permit.take()) else { return };
         if let Ok(runtime) = tokio::runtime::Handle::try_current() {
             runtime.spawn(async move {
@@ -170,7 +169,7 @@ impl<T> Drop for AbortOnDrop<T> {
 
 enum FeedError {
     Source(io::Error),
-    /// The command reads no more; its exit status says why.
+    /// The command stopped reading; its exit status says why.
     Channel,
 }
 
@@ -201,7 +200,7 @@ fn signal_text(signal: &Sig) -> String {
     }
 }
 
-/// The last bytes of what a command printed to standard error, as text.
+/// Returns the end of a command's standard error as text.
 pub(super) fn tail(stderr: &[u8]) -> String {
     let from = stderr.len().saturating_sub(KEPT_STDERR);
     String::from_utf8_lossy(&stderr[from..]).into_owned()

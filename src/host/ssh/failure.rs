@@ -1,4 +1,4 @@
-//! Why a connection could not be made, in words.
+//! Connection errors.
 
 use std::io;
 use std::time::Duration;
@@ -53,7 +53,7 @@ pub(super) enum ConnectFailure {
     },
 }
 
-/// The error of a host that this keeps from being connected to.
+/// Converts a connection failure to the error for this host.
 pub(super) fn connect(target: &SshTarget, failure: ConnectFailure) -> MachineError {
     MachineError::Connect { host: target.name.clone(), address: target.endpoint_and_way(), source: Box::new(failure) }
 }

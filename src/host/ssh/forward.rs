@@ -1,4 +1,4 @@
-//! A connection that a jump host makes for us, as a stream of bytes.
+//! A byte stream that a jump host forwards.
 
 use std::io;
 use std::pin::Pin;
@@ -13,17 +13,16 @@ use tokio::time::{Sleep, sleep};
 
 use super::connection::Connection;
 
-/// What waits to be sent for longer goes nowhere: the jump host takes no more, because what it has goes nowhere either.
-/// On a connection of our own the system finds that out; here the jump host's system would, after a quarter of an hour,
-/// and meanwhile the keepalives wait behind.
+/// Timeout for a blocked write, which means that the jump host cannot deliver its data. On a direct connection the local kernel detects
+/// this. Here the jump host's kernel would need 15 minutes, and keepalives are queued behind the write.
 const STUCK: Duration = Duration::from_secs(60);
 
-/// The stream. Dropping it has the jump host close its connection.
+/// A forwarded stream. Dropping it makes the jump host close its connection.
 pub(super) struct Forward {
     channel: ChannelStream<Msg>,
-    /// Runs while a write waits.
+    /// The timer for a blocked write.
     waiting: Option<Pin<Box<Sleep>>>,
-    /// The connection that it runs through; it ends when nobody holds it.
+    /// The connection that carries this stream. It closes when its last user is dropped.
     jump: Arc<Connection>,
 }
 
@@ -46,7 +45,7 @@ impl AsyncRead for Forward {
 
 impl AsyncWrite for Forward {
     fn poll_write(mut self: Pin<&mut Self>, context: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
-        // The channel takes an empty write for a mistake.
+        // The channel treats an empty write as an error.
         if bytes.is_empty() {
             return Poll::Ready(Ok(0));
         }

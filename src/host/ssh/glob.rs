@@ -1,6 +1,6 @@
 //! Patterns of OpenSSH's files. Source: ssh_config(5), PATTERNS.
 
-/// `*` is any run of characters, `?` any one; case does not matter.
+/// `*` matches any characters and `?` matches one. Case-insensitive.
 pub(super) fn glob_matches(pattern: &str, name: &str) -> bool {
     let (pattern, name) = (pattern.as_bytes(), name.as_bytes());
     let (mut at, mut seen) = (0, 0);

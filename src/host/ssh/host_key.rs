@@ -1,4 +1,4 @@
-//! What follows from a host's key: a question, a record, a refusal.
+//! Handles the result of a host key check: prompt, record or reject.
 
 use std::sync::Arc;
 
@@ -8,7 +8,7 @@ use super::known_hosts::{HostKeyPolicy, HostKeyQuestion, HostKeyVerdict, KeyReco
 use super::target::SshTarget;
 use crate::host::MachineError;
 
-/// Has a person decide about an unknown key, one person, one question at a time.
+/// Asks the user about an unknown key, one prompt at a time.
 pub(super) async fn ask(target: &SshTarget, known_hosts: &Arc<KnownHosts>, key: PublicKey) -> Result<(), MachineError> {
     let HostKeyPolicy::Ask(asker) = known_hosts.policy() else {
         return Err(refused(
@@ -22,7 +22,7 @@ pub(super) async fn ask(target: &SshTarget, known_hosts: &Arc<KnownHosts>, key: 
         ));
     };
     let turn = known_hosts.asking.lock().await;
-    // While this one waited for its turn, the same key may have been recorded for the same address.
+    // The same key may have been recorded for this address while waiting for the prompt lock.
     if let Ok(HostKeyVerdict::Known | HostKeyVerdict::Named) = known_hosts.judge(&target.address, target.port, &key) {
         return Ok(());
     }
@@ -56,7 +56,7 @@ pub(super) async fn learn(
     }
 }
 
-/// A host that is recorded shows another key.
+/// Returns the error for a known host that presents a different key.
 pub(super) fn changed(target: &SshTarget, key: &PublicKey, place: &KeyRecordLocation) -> MachineError {
     let name = super::known_hosts_line::name(&target.address, target.port);
     refused(
@@ -84,7 +84,7 @@ pub(super) fn refused(target: &SshTarget, message: String, hint: Option<String>)
     MachineError::HostKey { host: target.name.clone(), message, hint }
 }
 
-/// A host shows a key that is marked as stolen.
+/// Returns the error for a host that presents a revoked key.
 pub(super) fn revoked(target: &SshTarget, key: &PublicKey, place: &KeyRecordLocation) -> MachineError {
     refused(
         target,

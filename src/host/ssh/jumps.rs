@@ -18,15 +18,14 @@ use super::target::{LocalKeys, SshTarget};
 use super::transport::tcp;
 use crate::host::MachineError;
 
-/// For so long a jump host that could not be reached is not tried again. Hundreds of hosts may wait for it, a few at a
-/// time, and each would wait as long as the first.
+/// How long an unreachable jump host is not retried. Hundreds of hosts may be queued behind it, and each batch would otherwise wait as long
+/// as the first.
 const REMEMBERED: Duration = Duration::from_secs(1);
 
-/// The address from which the forwarded connection says that it comes. Servers only log it.
+/// The originator address to report for forwarded connections. Servers only log it.
 const ORIGINATOR: &str = "127.0.0.1";
 
-/// Jump hosts that are connected to. Clones share the connections; one that has ended is opened again for the next host
-/// that is to be reached through it.
+/// A pool of jump host connections, shared between clones. A closed connection is reopened when the next host needs it.
 #[derive(Clone, Default)]
 pub struct Jumps(Arc<Mutex<BTreeMap<JumpRoute, Arc<tokio::sync::Mutex<Slot>>>>>);
 
@@ -39,8 +38,7 @@ struct Slot {
     failed: Option<(Instant, JumpFailure)>,
 }
 
-/// Has a jump host connect to a target, in a task of its own: where the caller gives up before there is an answer, the
-/// connection that comes of it is closed all the same.
+/// Opens a forward to a target in a separate task, so that it is still closed if the caller is cancelled before the jump host responds.
 async fn open_forward(connection: Arc<Connection>, target: &SshTarget) -> Result<Forward, russh::Error> {
     let (address, port) = (target.address.clone(), u32::from(target.port));
     let opening = tokio::spawn(async move {
@@ -50,7 +48,7 @@ async fn open_forward(connection: Arc<Connection>, target: &SshTarget) -> Result
     opening.await.unwrap_or(Err(russh::Error::Disconnect))
 }
 
-/// Why a jump host cannot be passed, for every host that is behind it.
+/// A jump host failure, reported for every host behind it.
 #[derive(Clone)]
 struct JumpFailure {
     message: String,
@@ -63,7 +61,7 @@ impl fmt::Debug for Jumps {
     }
 }
 
-/// Dials on the way that a target says.
+/// Connects along a target's route.
 struct Dialler<'a> {
     jumps: &'a Jumps,
     known_hosts: &'a Arc<KnownHosts>,
@@ -71,7 +69,7 @@ struct Dialler<'a> {
 }
 
 impl DialTarget for Dialler<'_> {
-    /// Behind a jump host, nothing of the target is looked up or asked from this machine.
+    /// A target behind a jump host is never resolved or contacted from this machine.
     fn dial<'a>(&'a self, target: &'a SshTarget) -> BoxFuture<'a, Result<TargetStream, MachineError>> {
         async move {
             if target.via.is_empty() {
@@ -86,7 +84,7 @@ impl DialTarget for Dialler<'_> {
 }
 
 impl Jumps {
-    /// Connects to a target on its way, judges the host key, and logs in.
+    /// Connects to a target along its route, checks the host key, and logs in.
     pub(super) async fn logged_in(
         &self,
         target: &SshTarget,
@@ -101,7 +99,7 @@ impl Jumps {
         Ok(connection)
     }
 
-    /// Has the last jump host before a target connect to it.
+    /// Asks the last jump host on the route to connect to the target.
     pub(super) async fn forward(
         &self,
         target: &SshTarget,
@@ -123,7 +121,7 @@ impl Jumps {
                 Err(russh::Error::ChannelOpenFailure(ChannelOpenFailure::ConnectFailed)) => {
                     ConnectFailure::BehindJump { jump }
                 }
-                // It ended before anybody had noticed.
+                // The connection had closed unnoticed, so retry once.
                 Err(_) if connection.is_closed() && !second => {
                     second = true;
                     continue;
@@ -134,7 +132,7 @@ impl Jumps {
         }
     }
 
-    /// The connection to the last jump host before a target. It goes through those before it, which are found here too.
+    /// Returns the connection to the last jump host on the route, connecting through the earlier ones recursively.
     fn connection<'a>(
         &'a self,
         target: &'a SshTarget,
@@ -186,7 +184,7 @@ fn failed(target: &SshTarget, why: JumpFailure) -> MachineError {
     MachineError::Jump { host: target.name.clone(), message: why.message, hint: why.hint }
 }
 
-/// What can be done about it. A jump host need not be in the cluster file, of which the hints for logins speak.
+/// Returns a hint for the error. The usual login hints refer to the cluster file, which need not list a jump host.
 fn hint(error: &MachineError) -> Option<String> {
     match error {
         MachineError::Login { host, .. } => Some(format!(

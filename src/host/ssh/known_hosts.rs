@@ -1,4 +1,4 @@
-//! Which key belongs to which host: known-hosts files, and what to do about a host that none of them names.
+//! Host key verification: known-hosts files, and the policy for unknown hosts.
 
 use std::fs::File;
 use std::io::{Seek, SeekFrom, Write};
@@ -10,14 +10,14 @@ use russh::keys::{Algorithm, HashAlg, PublicKey};
 use super::known_hosts_line::{KeyMarker, KnownHostsLine, name};
 use crate::disk::{self, DocumentKind, FileAccess};
 
-/// What to do about a host that no file names.
+/// What to do about a host that is in no known-hosts file.
 #[derive(Clone)]
 pub enum HostKeyPolicy {
-    /// A person decides.
+    /// Ask the user.
     Ask(Arc<dyn AskHostKey>),
-    /// The key is recorded and trusted from then on.
+    /// Record the key and trust it from then on.
     AcceptNew,
-    /// The host is not talked to.
+    /// Refuse to connect.
     Refuse,
 }
 
@@ -31,13 +31,13 @@ impl std::fmt::Debug for HostKeyPolicy {
     }
 }
 
-/// Asks a person whether a host's key is right. One question is asked at a time, however many hosts connect.
+/// Asks the user whether a host key is correct. Only one prompt is shown at a time, however many hosts connect.
 pub trait AskHostKey: Send + Sync {
-    /// Blocks until the person has answered; `true` records the key.
+    /// Blocks until the user answers. `true` records the key.
     fn trust(&self, question: &HostKeyQuestion) -> bool;
 }
 
-/// A host that nobody has recorded a key for.
+/// The prompt for a host with no recorded key.
 #[derive(Clone, Debug)]
 pub struct HostKeyQuestion {
     /// Name in the cluster file.
@@ -54,15 +54,15 @@ pub struct HostKeyQuestion {
 #[derive(Debug)]
 pub struct KnownHosts {
     read: Vec<PathBuf>,
-    /// They count for hosts alone that the others do not name, and never against one.
+    /// Fallback files. They apply only to hosts that the other files do not list, and never cause a rejection.
     vouching: Vec<PathBuf>,
     site: PathBuf,
     policy: HostKeyPolicy,
-    /// Files whose keys are good at every address.
+    /// Files whose keys are valid at any address.
     moved: Vec<PathBuf>,
-    /// Whether the site's file gets the keys that the files to read vouch for.
+    /// Whether keys found in the `read` files are copied to the site's file.
     keeps: bool,
-    /// Held while a person is asked.
+    /// Held while the user is prompted.
     pub(super) asking: tokio::sync::Mutex<()>,
 }
 
@@ -70,21 +70,21 @@ pub struct KnownHosts {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct KeyRecordLocation {
     pub path: PathBuf,
-    /// Counted from 1, comments included.
+    /// 1-based, including comment lines.
     pub line: usize,
 }
 
-/// What the files say about a host's key.
+/// The result of checking a host key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum HostKeyVerdict {
     Known,
-    /// A file that was named for this run has the key, and the site's own has it not.
+    /// The key is in a file given for this run, but not in the site's file.
     Named,
     /// The key is recorded for a host that had another address; see [`KnownHosts::of_moved_hosts`].
     Moved,
-    /// No file names the host.
+    /// No file lists the host.
     Unknown,
-    /// The host is recorded, with other keys only; the first place.
+    /// The host is recorded only with other keys. Has the location of the first.
     Changed(KeyRecordLocation),
     /// The key is marked as revoked.
     Revoked(KeyRecordLocation),
@@ -102,31 +102,32 @@ pub(super) struct KnownHostsError {
 struct KnownKey {
     place: KeyRecordLocation,
     revoked: bool,
-    /// `None`: a key of a kind that we cannot read.
+    /// `None` for an unsupported key type.
     key: Option<PublicKey>,
 }
 
 impl KnownHosts {
-    /// `read` are files that are only read, such as `~/.ssh/known_hosts`; `site` is read and learned keys are appended
-    /// to it. Files that do not exist are empty.
+    /// `read` lists read-only files such as `~/.ssh/known_hosts`. `site` is read too, and new keys are appended to it. Missing files count
+    /// as empty.
     pub fn new(read: Vec<PathBuf>, site: PathBuf, policy: HostKeyPolicy) -> Self {
         let asking = tokio::sync::Mutex::new(());
         Self { read, vouching: Vec::new(), site, policy, moved: Vec::new(), keeps: false, asking }
     }
 
-    /// For hosts that have got new addresses: each is known by the key that the site's own file, or this one, records for its
-    /// former address. Hosts may have exchanged theirs.
+    /// For hosts with new addresses: accepts a key that the site's file or `named` records for a former address. Hosts may have swapped
+    /// addresses.
     pub fn of_moved_hosts(self, named: Option<PathBuf>) -> Self {
         let moved = named.into_iter().chain([self.site.clone()]).collect();
         Self { moved, ..self }
     }
 
-    /// The files to read were named for this run. The site's file gets what they say of its hosts, so that the next run needs no such file.
+    /// Copies matching keys from the `read` files, which were given for this run, to the site's file, so that later runs do not need those
+    /// files.
     pub fn keeping_named(self) -> Self {
         Self { keeps: true, ..self }
     }
 
-    /// A host that no other file names is known where one of these has its key.
+    /// Adds fallback files for hosts that no other file lists.
     pub fn vouched_by(self, vouching: Vec<PathBuf>) -> Self {
         Self { vouching, ..self }
     }
@@ -140,8 +141,7 @@ impl KnownHosts {
         &self.site
     }
 
-    /// Algorithms of the recorded keys: the server must be asked for these first, or it would show a key of a kind that
-    /// is not recorded.
+    /// Returns the algorithms of the recorded keys. These must be preferred, or the server may present a key type that is not recorded.
     pub(super) fn algorithms(&self, address: &str, port: u16) -> Result<Vec<Algorithm>, KnownHostsError> {
         let mut algorithms = Vec::new();
         let entries = self.entries(address, port)?;
@@ -154,8 +154,8 @@ impl KnownHosts {
         Ok(algorithms)
     }
 
-    /// Judges the key that a server showed. A host that is recorded must show a recorded key: one of another kind is
-    /// no less suspicious than a changed one.
+    /// Checks the key that a server presented. A known host must present a recorded key: a key of another type is as suspicious as a
+    /// changed one.
     pub(super) fn judge(&self, address: &str, port: u16, shown: &PublicKey) -> Result<HostKeyVerdict, KnownHostsError> {
         let entries = self.entries(address, port)?;
         let same = |entry: &&KnownKey| entry.key.as_ref().is_some_and(|key| key.key_data() == shown.key_data());
@@ -180,7 +180,7 @@ impl KnownHosts {
         })
     }
 
-    /// Whether a file whose keys are good at every address records this one, and none says that it is revoked.
+    /// Whether this key is in a file whose keys are valid at any address, and is not revoked.
     fn is_of_moved_host(&self, shown: &PublicKey) -> Result<bool, KnownHostsError> {
         let mut found = false;
         for path in &self.moved {
@@ -199,7 +199,7 @@ impl KnownHosts {
         Ok(found)
     }
 
-    /// Records a key in the site's file, under a lock, once.
+    /// Appends a key to the site's file under a lock, unless it is already there.
     pub(super) fn learn(&self, address: &str, port: u16, key: &PublicKey) -> Result<(), KnownHostsError> {
         let failed = |source| KnownHostsError { action: "write", path: self.site.clone(), source };
         if let Some(folder) = self.site.parent().filter(|folder| !folder.as_os_str().is_empty()) {
@@ -227,7 +227,8 @@ impl KnownHosts {
         Self::find(self.read.iter().chain([&self.site]), &name(address, port))
     }
 
-    /// What speaks for a host that no line names. As in OpenSSH, that is also a line without a port, for a host with another port than 22.
+    /// Returns the fallback keys for a host that no line lists. As in OpenSSH, these include lines without a port if the host's port is not
+    /// 22.
     fn vouching(&self, address: &str, port: u16) -> Result<Vec<KnownKey>, KnownHostsError> {
         let mut entries = Self::find(&self.vouching, &name(address, port))?;
         if port != 22 {
@@ -250,7 +251,7 @@ pub(super) fn fingerprint(key: &PublicKey) -> String {
     key.fingerprint(HashAlg::Sha256).to_string()
 }
 
-/// What a file says; one that is not there says nothing.
+/// Reads a file. A missing file counts as empty.
 fn text_at(path: &Path) -> Result<String, KnownHostsError> {
     match disk::read(path, DocumentKind::KnownHosts) {
         Ok(bytes) => Ok(String::from_utf8_lossy(&bytes).into_owned()),
@@ -310,7 +311,7 @@ mod tests {
         assert_eq!(hosts.judge("node1", 22, &key(ED25519)).unwrap(), HostKeyVerdict::Known);
         assert_eq!(hosts.judge("NODE1", 22, &key(OTHER)).unwrap(), HostKeyVerdict::Known);
         assert_eq!(hosts.judge("node2", 22, &key(ED25519)).unwrap(), HostKeyVerdict::Unknown);
-        // As with ssh, a line without a port is for every port, but not against a host.
+        // As in ssh, a line without a port accepts a key on any port, but never causes a rejection.
         assert_eq!(hosts.judge("node1", 2222, &key(ED25519)).unwrap(), HostKeyVerdict::Known);
         assert_eq!(hosts.judge("node1", 2222, &key(P256)).unwrap(), HostKeyVerdict::Unknown);
     }
@@ -370,10 +371,10 @@ mod tests {
         assert_eq!(hosts.judge("10.0.1.1", 22, &key(ED25519)).unwrap(), HostKeyVerdict::Unknown);
         let hosts = hosts.of_moved_hosts(Some(folder.path().join("named")));
         assert_eq!(hosts.judge("10.0.1.1", 22, &key(ED25519)).unwrap(), HostKeyVerdict::Moved);
-        // Two hosts have exchanged their addresses.
+        // Two hosts have swapped addresses.
         assert_eq!(hosts.judge("10.0.0.2", 22, &key(ED25519)).unwrap(), HostKeyVerdict::Moved);
         assert_eq!(hosts.judge("10.0.0.2", 22, &key(OTHER)).unwrap(), HostKeyVerdict::Known);
-        // Of the user's own file, only what stands there for the address counts.
+        // In the user's own file, only the entries for this address count.
         assert_eq!(hosts.judge("10.0.1.1", 22, &key(P256)).unwrap(), HostKeyVerdict::Unknown);
         std::fs::write(folder.path().join("named"), format!("node9 {P256}\n@revoked * {ED25519}\n")).unwrap();
         assert_eq!(hosts.judge("10.0.1.1", 22, &key(P256)).unwrap(), HostKeyVerdict::Moved);

@@ -15,7 +15,7 @@ pub(super) struct KnownHostsLine<'a> {
     key: &'a str,
 }
 
-/// What a line says about its key, where it does not simply say "this is theirs".
+/// A marker that changes the meaning of a line's key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum KeyMarker {
     Revoked,
@@ -24,7 +24,7 @@ pub(super) enum KeyMarker {
 }
 
 impl<'a> KnownHostsLine<'a> {
-    /// Reads a line; `None` for comments, empty lines and lines that are none of this format.
+    /// Parses a line. Returns `None` for comments, empty lines and malformed lines.
     pub fn parse(line: &'a str) -> Option<Self> {
         let line = line.trim();
         if line.is_empty() || line.starts_with('#') {
@@ -48,12 +48,12 @@ impl<'a> KnownHostsLine<'a> {
         self.marker
     }
 
-    /// The key, if it is of a kind that we can read.
+    /// Returns the key, if its type is supported.
     pub fn key(&self) -> Option<PublicKey> {
         parse_public_key_base64(self.key).ok()
     }
 
-    /// Whether the line speaks of the host of this [`name`].
+    /// Whether the line matches the host with this [`name`].
     pub fn names(&self, name: &str) -> bool {
         let mut found = false;
         for pattern in self.hosts.split(',') {
@@ -71,7 +71,7 @@ impl<'a> KnownHostsLine<'a> {
     }
 }
 
-/// The name of a host in such a file: `host`, or `[host]:port` where the port is not 22.
+/// Returns a host's name in known-hosts format: `host`, or `[host]:port` if the port is not 22.
 pub(super) fn name(address: &str, port: u16) -> String {
     let address = address.to_ascii_lowercase();
     match port {

@@ -1,4 +1,4 @@
-//! Proving who we are: keys, password, keyboard-interactive, agent.
+//! SSH authentication: keys, password, keyboard-interactive, agent.
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -18,14 +18,14 @@ use super::private_key::{self, LoginKey};
 use super::target::{LocalKeys, SshTarget};
 use crate::host::MachineError;
 
-/// With so many failures OpenSSH's server ends a connection; the agent's keys come last and share what is left.
+/// OpenSSH's server disconnects after this many failures. Agent keys are tried last and get the remaining attempts.
 const MOST_FAILURES: usize = 6;
-/// A keyboard-interactive login of more rounds than this is no login.
+/// Maximum number of keyboard-interactive rounds.
 const MOST_ROUNDS: usize = 8;
-/// A login is given so much time at least.
+/// Minimum timeout for a login.
 const SHORTEST: Duration = Duration::from_secs(10);
 
-/// One way to log in.
+/// An authentication method.
 #[derive(Clone)]
 enum Method {
     Key(LoginKey),
@@ -62,10 +62,10 @@ impl Method {
     }
 }
 
-/// What came of one method.
+/// The result of one method.
 enum LoginOutcome {
     In,
-    /// Refused, or accepted as one of several (`partial`); `offers` is what the server takes next.
+    /// Rejected, or accepted as one of several required methods (`partial`). `offers` lists the methods that the server accepts next.
     Out {
         offers: MethodSet,
         partial: bool,
@@ -83,7 +83,7 @@ impl From<AuthResult> for LoginOutcome {
     }
 }
 
-/// Logs in within the time that the target allows.
+/// Logs in within the target's timeout.
 pub(super) async fn login(
     handle: &mut Handle<SshHandler>,
     target: &SshTarget,
@@ -93,10 +93,9 @@ pub(super) async fn login(
     tokio::time::timeout(limit, log_in(handle, target, lent)).await.unwrap_or_else(|_| Err(slow(target, limit)))
 }
 
-/// Tries what the cluster file names first, then the keys of `~/.ssh/config`, then the agent.
+/// Tries the credentials from the cluster file first, then the keys from `~/.ssh/config`, then the agent.
 ///
-/// A password that the server has refused is not sent again as keyboard-interactive: both ask the same accounts, and
-/// the second failure may lock one.
+/// A rejected password is not sent again as keyboard-interactive: both check the same account, and a second failure may lock it.
 async fn log_in(handle: &mut Handle<SshHandler>, target: &SshTarget, lent: LocalKeys<'_>) -> Result<(), MachineError> {
     let (mut methods, mut tried) = methods(target, lent).await?;
     let mut offers = match handle.authenticate_none(target.user.as_str()).await {
@@ -147,8 +146,8 @@ async fn attempt(
     }
 }
 
-/// The hash for RSA signatures. A server that does not say what it takes is likely to take SHA-256; SHA-1 is used only
-/// where a server says that it takes nothing better.
+/// Chooses the hash for RSA signatures. Assumes SHA-256 if the server does not list its algorithms. Uses SHA-1 only if the server supports
+/// nothing better.
 async fn rsa_hash(handle: &Handle<SshHandler>) -> Result<Option<HashAlg>, russh::Error> {
     Ok(handle.best_supported_rsa_hash().await?.unwrap_or(Some(HashAlg::Sha256)))
 }
@@ -167,7 +166,7 @@ async fn keyboard_interactive(
                 return Ok(LoginOutcome::Out { offers: remaining_methods, partial: partial_success });
             }
             KeyboardInteractiveAuthResponse::InfoRequest { prompts, .. } => {
-                // A visible prompt asks for something else than a password, and a second round for another secret.
+                // A prompt with echo does not ask for a password, and a second round asks for a different secret.
                 let mut answers = Vec::new();
                 for prompt in &prompts {
                     match !prompt.echo && !answered {
@@ -207,7 +206,7 @@ async fn agent_key(handle: &mut Handle<SshHandler>, user: &str, key: &AgentKey) 
     result.map_or(none, LoginOutcome::from)
 }
 
-/// All methods that there are secrets for, in the order in which they are tried; and notes on those that cannot be.
+/// Returns the methods that have credentials, in the order to try them, and notes on those that are unusable.
 async fn methods(target: &SshTarget, lent: LocalKeys<'_>) -> Result<(Vec<Method>, Vec<String>), MachineError> {
     let passphrase = target.private_key_passphrase.as_ref();
     let unusable = |error: private_key::PrivateKeyError| MachineError::Login {
@@ -224,7 +223,7 @@ async fn methods(target: &SshTarget, lent: LocalKeys<'_>) -> Result<(Vec<Method>
     if let Some(path) = &target.private_key_path {
         match private_key::load(path, passphrase) {
             Ok(key) => methods.push(Method::Key(key)),
-            // The agent may have it without its passphrase.
+            // The agent may have the decrypted key.
             Err(error) => match agent.keys_of(path) {
                 keys if keys.is_empty() => return Err(unusable(error)),
                 keys => methods.extend(keys.into_iter().map(Method::AgentKey)),
@@ -234,7 +233,7 @@ async fn methods(target: &SshTarget, lent: LocalKeys<'_>) -> Result<(Vec<Method>
     // The cluster file does not name these keys, so one that cannot be used is only a note.
     let mut found = |paths: &[PathBuf], methods: &mut Vec<Method>| {
         for path in paths {
-            // Of a key in a token or a password manager there may be the public half alone.
+            // For a key in a hardware token or password manager, only the public key file may exist.
             if !path.exists() {
                 methods.extend(agent.keys_of(path).into_iter().map(Method::AgentKey));
                 continue;
@@ -257,7 +256,7 @@ async fn methods(target: &SshTarget, lent: LocalKeys<'_>) -> Result<(Vec<Method>
         found(lent.default_keys, &mut methods);
     }
     notes.extend(agent.trouble.take());
-    // A password that is refused is not sent a second time, in the other way.
+    // A rejected password is not sent again as keyboard-interactive, so it counts only once.
     let failures = methods.iter().filter(|method| !matches!(method, Method::KeyboardInteractive(_))).count();
     methods.extend(agent.others(MOST_FAILURES.saturating_sub(failures)).into_iter().map(Method::AgentKey));
     Ok((methods, notes))

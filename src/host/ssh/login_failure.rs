@@ -1,4 +1,4 @@
-//! Why a login came to nothing, in words, and what can be done about it.
+//! Login errors and their hints.
 
 use std::fmt::Display;
 use std::time::Duration;
@@ -8,7 +8,7 @@ use russh::{MethodKind, MethodSet};
 use super::target::{LocalKeys, SshTarget};
 use crate::host::MachineError;
 
-/// The server did not come to an end with it.
+/// The error for a login that timed out.
 pub(super) fn slow(target: &SshTarget, limit: Duration) -> MachineError {
     MachineError::Login {
         host: target.name.clone(),
@@ -21,7 +21,7 @@ pub(super) fn slow(target: &SshTarget, limit: Duration) -> MachineError {
     }
 }
 
-/// The connection ended, or made no sense any more.
+/// The error for a closed connection or a protocol error.
 pub(super) fn broken(target: &SshTarget, tried: &[String], error: &dyn Display) -> MachineError {
     MachineError::Login {
         host: target.name.clone(),
@@ -37,7 +37,7 @@ pub(super) fn broken(target: &SshTarget, tried: &[String], error: &dyn Display) 
     }
 }
 
-/// Nothing that could be tried was taken.
+/// The error for a server that rejected every method.
 pub(super) fn refused(target: &SshTarget, lent: LocalKeys<'_>, tried: &[String], offers: &MethodSet) -> MachineError {
     let names: Vec<String> = offers.iter().map(String::from).collect();
     let takes = |kind: MethodKind| offers.contains(&kind);

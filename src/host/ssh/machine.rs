@@ -1,4 +1,4 @@
-//! A session as the engine sees it.
+//! Implements the engine's host interface for an SSH session.
 
 use std::io::{Read, Write};
 use std::net::IpAddr;

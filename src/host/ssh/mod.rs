@@ -1,5 +1,4 @@
-//! A host over SSH: the way there (configuration, jump hosts), who it is (known hosts), who we are (login), and how
-//! scripts and bytes get there as root.
+//! A host over SSH: routing (configuration, jump hosts), host key checks, login, and running scripts and transfers as root.
 
 mod agent;
 mod config;

@@ -8,7 +8,7 @@ use secrecy::{ExposeSecret, SecretString};
 
 use crate::disk::{self, DocumentKind};
 
-/// A key and how messages call it.
+/// A key and its label for messages.
 #[derive(Clone)]
 pub(super) struct LoginKey {
     pub key: Arc<PrivateKey>,
@@ -16,7 +16,7 @@ pub(super) struct LoginKey {
     pub label: String,
 }
 
-/// Why a private key cannot be used. Never carries any of the key.
+/// Why a private key cannot be used. Never contains key material.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum PrivateKeyError {
     #[error("the private key {} cannot be read: {source}", path.display())]
@@ -32,7 +32,7 @@ pub(super) enum PrivateKeyError {
 }
 
 impl PrivateKeyError {
-    /// What a person can do about it.
+    /// Returns a hint for the user.
     pub fn hint(&self) -> &'static str {
         match self {
             Self::Read { .. } => "Check privateKeyPath in the cluster file; ~/ is the home of the user who runs kk.",
@@ -56,7 +56,7 @@ pub(super) fn load(path: &Path, passphrase: Option<&SecretString>) -> Result<Log
     decode(&text, passphrase, format!("the key {}", path.display()))
 }
 
-/// Reads a key's text.
+/// Parses the text of a key.
 pub(super) fn decode(
     text: &SecretString,
     passphrase: Option<&SecretString>,
@@ -75,14 +75,14 @@ pub(super) fn decode(
     }
 }
 
-/// Whether a key is encrypted by headers above its text (RFC 1421), in another way than the one that russh reads: an RSA key with
-/// AES-128, as OpenSSH wrote them before release 7.8.
+/// Whether a key uses PEM header encryption (RFC 1421) that russh cannot read. russh supports only RSA with AES-128, as OpenSSH wrote it
+/// before release 7.8.
 fn is_old_form(text: &str) -> bool {
     let is_read = text.contains("BEGIN RSA PRIVATE KEY") && text.contains("DEK-Info: AES-128-CBC,");
     text.contains("Proc-Type: 4,ENCRYPTED") && !is_read
 }
 
-/// Whether the text is a key that wants a passphrase.
+/// Whether the key needs a passphrase.
 fn is_encrypted(text: &SecretString, label: &str) -> bool {
     matches!(decode(text, None, label.to_string()), Err(PrivateKeyError::Encrypted { .. }))
 }
@@ -122,7 +122,7 @@ mod tests {
             for passphrase in [None, passphrase("seven words")] {
                 assert!(matches!(loaded(old, passphrase), Err(PrivateKeyError::OldForm { .. })), "{old}");
             }
-            // As the hint says.
+            // Convert the key as the hint says.
             run("ssh-keygen", &["-q", "-p", "-P", "seven words", "-N", "seven words", "-f", old]);
             loaded(old, passphrase("seven words")).unwrap();
         }

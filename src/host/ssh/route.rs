@@ -1,4 +1,4 @@
-//! The way to a host: what its cluster file says, what `~/.ssh/config` adds, and the jump hosts between. Pure.
+//! Computes the route to a host from the cluster file, `~/.ssh/config` and jump hosts. Pure.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -9,7 +9,7 @@ use crate::cluster::proxy_jump::{self, JumpHost, MOST_HOPS};
 use crate::cluster::{Cluster, Host};
 use crate::host::MachineError;
 
-/// What the ways to all hosts of a site are found from.
+/// The inputs for computing the routes to the hosts of a site.
 #[derive(Clone, Copy)]
 pub struct Routes<'a> {
     /// The hosts of the cluster file; a jump host may be one of them.
@@ -17,23 +17,23 @@ pub struct Routes<'a> {
     pub config: &'a SshConfig,
     /// Home of the user who runs kk, for `~`.
     pub home: Option<&'a Path>,
-    /// Who runs kk: logs in to jump hosts for which no other user is named, as with ssh(1).
+    /// The local user. As in ssh(1), the default user for jump hosts.
     pub user: Option<&'a str>,
 }
 
-/// A machine on a way, and the text that names the jump hosts before it.
+/// A machine on a route, and the text that lists the jump hosts before it.
 struct RouteHop {
     target: SshTarget,
     jump: Option<String>,
 }
 
 impl<'a> Routes<'a> {
-    /// The ways to the hosts of a cluster.
+    /// Creates the routes for the hosts of a cluster.
     pub fn of(cluster: &'a Cluster, config: &'a SshConfig, home: Option<&'a Path>, user: Option<&'a str>) -> Self {
         Self { hosts: &cluster.spec.hosts, config, home, user }
     }
 
-    /// Where a session to a host goes, and through what.
+    /// Returns the SSH target for a host, including its jump hosts.
     pub fn target(&self, host: &Host) -> Result<SshTarget, MachineError> {
         let stop = self.host(host);
         let way = self.way(&stop, 0).map_err(|message| MachineError::Jump {
@@ -44,17 +44,17 @@ impl<'a> Routes<'a> {
         Ok(SshTarget { via: way, ..stop.target })
     }
 
-    /// The jump hosts that are passed before a stop, from this machine on.
+    /// Returns the jump hosts before `stop`, starting from this machine.
     fn way(&self, stop: &RouteHop, depth: usize) -> Result<Vec<SshTarget>, String> {
         let text = stop.jump.as_deref().unwrap_or("none");
         if depth > MOST_HOPS {
             return Err(format!("the jump hosts of {text} form a circle"));
         }
         let mut hops = proxy_jump::parse(text).map_err(|error| format!("invalid jump hosts {text:?}: {error}"))?;
-        // The way begins on the machine where kk runs.
+        // Skip the local machine: the route starts there.
         hops.retain(|hop| !self.own_host(hop).is_some_and(Host::is_local));
         let stops: Vec<RouteHop> = hops.iter().map(|hop| self.hop(hop, stop.target.timeout)).collect();
-        // A line for all hosts speaks of the jump host too, which is not behind itself.
+        // A wildcard entry also matches the jump host, which must not be routed through itself.
         let own =
             |other: &RouteHop| (&other.target.address, other.target.port) == (&stop.target.address, stop.target.port);
         let Some(first) = stops.first().filter(|_| !stops.iter().any(own)) else { return Ok(Vec::new()) };
@@ -93,7 +93,7 @@ impl<'a> Routes<'a> {
             stop.target.port = hop.port.unwrap_or(stop.target.port);
             if let Some(user) = hop.user.as_ref().filter(|user| **user != stop.target.user) {
                 stop.target.user = user.clone();
-                // It is another user's.
+                // The password belongs to another user.
                 stop.target.password = None;
             }
             return stop;
@@ -113,7 +113,7 @@ impl<'a> Routes<'a> {
         RouteHop { target, jump: settings.proxy_jump }
     }
 
-    /// The host of the cluster file that is meant: by its name, or by one of its addresses.
+    /// Finds the cluster host that a hop refers to, by name or address.
     fn own_host(&self, hop: &JumpHost) -> Option<&'a Host> {
         let at = |host: &&Host| {
             let same = |address: &str| !address.is_empty() && address.eq_ignore_ascii_case(&hop.host);

@@ -16,10 +16,10 @@ use crate::host::frame::{after_marker, frame};
 use crate::host::{MachineError, PortStream, ScriptOutput};
 use crate::redact;
 
-/// The program that runs scripts. Nothing of a script is in its arguments.
+/// The shell that runs scripts. Its arguments contain nothing from the script.
 pub(super) const SHELL: &str = "/bin/sh -s";
 
-/// sudo may look its host's name up in a DNS that does not answer; longer than this it does not.
+/// The longest that sudo takes if its host name lookup hits an unresponsive DNS server.
 const SLOWEST_SUDO: Duration = Duration::from_secs(90);
 
 /// One host over SSH. When the connection is lost, the call that needed it fails and the next one connects again.
@@ -30,7 +30,7 @@ pub struct Session {
     current: Mutex<Option<Arc<LoggedIn>>>,
 }
 
-/// A connection that is logged in, and the way to root there.
+/// An authenticated connection, and how to become root on it.
 pub(super) struct LoggedIn {
     pub connection: Connection,
     pub root: Root,
@@ -53,7 +53,7 @@ impl Session {
         Ok(session)
     }
 
-    /// The connection; a new one where there is none or the last one has ended.
+    /// Returns the connection, reconnecting if there is none or it has closed.
     pub(super) async fn connected(&self) -> Result<Arc<LoggedIn>, MachineError> {
         let mut current = self.current.lock().await;
         if let Some(live) = current.as_ref().filter(|live| !live.connection.is_closed()) {
@@ -73,7 +73,7 @@ impl Session {
         Ok(live)
     }
 
-    /// Finds out whether root's shell is to be had without a password, and if not, whether with ours.
+    /// Checks whether a root shell is available without a password, or else with the configured one.
     async fn probe_root(&self, connection: &Connection) -> Result<Root, MachineError> {
         if self.target.user == "root" {
             return Ok(Root::Already);
@@ -93,8 +93,8 @@ impl Session {
         Err(self.sudo(status, &stderr))
     }
 
-    /// Runs an empty script. Standard input ends after the password, so that a wrong one is tried once only and no
-    /// script is taken for a password.
+    /// Runs an empty script. Standard input ends after the password, so that a wrong password is tried only once and no script is read as a
+    /// password.
     async fn try_root(&self, connection: &Connection, root: Root) -> Result<Result<Root, (u32, String)>, MachineError> {
         let channel = match connection.channel().await {
             Ok(channel) => channel,
@@ -126,7 +126,7 @@ impl Session {
         }
     }
 
-    /// Has the jump host before this host connect to another of its ports.
+    /// Asks this host's jump host to connect to another port of this host.
     pub(super) async fn detour_to(&self, port: u16) -> Result<Option<Box<dyn PortStream>>, MachineError> {
         if self.target.via.is_empty() {
             return Ok(None);
@@ -136,8 +136,8 @@ impl Session {
         Ok(Some(Box::new(forward)))
     }
 
-    /// Runs a script; as root, or as the user who logged in. A script that takes longer than `limit` is ended; waiting
-    /// for other scripts of the session does not count.
+    /// Runs a script as root or as the login user, and terminates it after `limit`. Time spent waiting for other scripts of the session
+    /// does not count.
     pub(super) async fn script_within(
         &self,
         text: &str,
@@ -197,7 +197,7 @@ impl Session {
         })
     }
 
-    /// A word that nothing else prints.
+    /// Returns a random marker that no other output contains.
     pub(super) fn marker(&self) -> Result<String, MachineError> {
         let mut bytes = [0; 12];
         SystemRandom::new()

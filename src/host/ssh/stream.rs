@@ -1,4 +1,4 @@
-//! A script whose input or output is a stream, as root.
+//! Runs a script as root with streamed input or output.
 
 use std::io::{Read, Write};
 

@@ -1,13 +1,13 @@
-//! Becoming root: which command line does it, and what sudo's refusals mean.
+//! Becoming root: the sudo command line, and the meaning of sudo's errors.
 
 use secrecy::{ExposeSecret, SecretString};
 
 use crate::redact;
 
-/// How root's shell is reached. Found out once, when a session begins.
+/// How to get a root shell. Detected once, at the start of a session.
 #[derive(Clone, Debug)]
 pub(super) enum Root {
-    /// The login is root's.
+    /// The login user is root.
     Already,
     /// sudo without a password.
     Sudo,
@@ -16,8 +16,8 @@ pub(super) enum Root {
 }
 
 impl Root {
-    /// The command that puts a program in root's hands. With `-k`, sudo neither uses nor leaves a cached ticket, so it
-    /// asks for the password always or never.
+    /// Returns the command line that runs `program` as root. With `-k`, sudo neither uses nor stores a cached ticket, so it asks for the
+    /// password always or never.
     pub fn command(&self, program: &str) -> String {
         match self {
             Root::Already => program.to_string(),
@@ -26,7 +26,7 @@ impl Root {
         }
     }
 
-    /// For messages.
+    /// Describes the method for messages.
     pub fn way(&self) -> &'static str {
         match self {
             Root::Already => "already",
@@ -35,10 +35,10 @@ impl Root {
         }
     }
 
-    /// What sudo reads from standard input before the program does.
+    /// Returns the bytes that sudo reads from standard input before the command does.
     pub fn preamble(&self) -> Vec<u8> {
         match self {
-            // One line, whatever the password holds: what follows it is run.
+            // Send only the first line of the password: anything after it would be executed.
             Root::SudoWithPassword(password) => {
                 format!("{}\n", password.expose_secret().lines().next().unwrap_or_default()).into_bytes()
             }
@@ -47,16 +47,16 @@ impl Root {
     }
 }
 
-/// A refusal of sudo's in words, with a hint.
+/// A sudo error message with a hint.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct SudoRefusal {
     pub message: String,
     pub hint: Option<String>,
 }
 
-/// Reads what sudo printed (in the C locale; both sudo and sudo-rs) when it did not run the program.
+/// Explains the error output of sudo or sudo-rs (in the C locale) if it did not run the command.
 ///
-/// 127 is the status with which `env` says that there is no such program, in whatever language the host speaks.
+/// Status 127 from `env` means "command not found", whatever the host's language.
 pub(super) fn explain(status: u32, stderr: &str, user: &str, password_given: bool) -> SudoRefusal {
     let has = |needles: &[&str]| needles.iter().any(|needle| stderr.contains(needle));
     let refusal = |message: String, hint: &str| SudoRefusal { message, hint: Some(hint.to_string()) };

@@ -1,4 +1,4 @@
-//! Where a session goes, and what all sessions of a site share: the keys of the operator and the connections to jump hosts.
+//! SSH targets, and the state that all sessions of a site share: the operator's keys and the jump host connections.
 
 use std::net::IpAddr;
 use std::path::{Path, PathBuf};
@@ -9,15 +9,15 @@ use secrecy::SecretString;
 use super::jumps::Jumps;
 use crate::cluster::Host;
 
-/// A host as SSH sees it.
+/// The SSH connection settings of a host.
 #[derive(Clone, Debug)]
 pub struct SshTarget {
-    /// Name in the cluster file; every message names the host so.
+    /// The name in the cluster file, used in all messages.
     pub name: String,
     /// Name or address.
     pub address: String,
     pub port: u16,
-    /// The address among the hosts of the site.
+    /// The host's internal address within the site.
     pub internal: Option<IpAddr>,
     /// Anyone but root needs sudo.
     pub user: String,
@@ -28,23 +28,23 @@ pub struct SshTarget {
     /// A file with a private key.
     pub private_key_path: Option<PathBuf>,
     pub private_key_passphrase: Option<SecretString>,
-    /// Files with private keys that `~/.ssh/config` names; those that exist and can be read are tried.
+    /// Private key files from `~/.ssh/config`. Those that exist and are readable are tried.
     pub identity_files: Vec<PathBuf>,
-    /// The jump hosts that are passed, from this machine on; they are behind no others.
+    /// The jump hosts in order, starting from this machine. They have no `via` of their own.
     pub via: Vec<SshTarget>,
-    /// How long connecting may take, and then again how long the login may take.
+    /// Timeout for connecting, and separately for logging in.
     pub timeout: Duration,
 }
 
 impl Default for SshTarget {
-    /// Nobody's: port 22, root, half a minute.
+    /// No host: port 22, user root, 30 s timeout.
     fn default() -> Self {
         Self::of(&Host::default(), None)
     }
 }
 
 impl SshTarget {
-    /// What a cluster file says about a host, and nothing else. `~/` in the key's path is `home`.
+    /// Builds a target from the cluster file alone. `~/` in the key path expands to `home`.
     pub fn of(host: &Host, home: Option<&Path>) -> Self {
         Self {
             name: host.name.clone(),
@@ -70,7 +70,7 @@ impl SshTarget {
         }
     }
 
-    /// Address and port for people: `10.0.0.1:22`, `[fd00::1]:22`.
+    /// Formats the address and port: `10.0.0.1:22`, `[fd00::1]:22`.
     pub fn endpoint(&self) -> String {
         match self.address.contains(':') {
             true => format!("[{}]:{}", self.address, self.port),
@@ -78,7 +78,7 @@ impl SshTarget {
         }
     }
 
-    /// Address and port, with the jump hosts before it: `10.0.0.1:22 through bastion`.
+    /// Formats the address, port and jump hosts: `10.0.0.1:22 through bastion`.
     pub fn endpoint_and_way(&self) -> String {
         match self.via.is_empty() {
             true => self.endpoint(),
@@ -92,7 +92,7 @@ impl SshTarget {
     }
 }
 
-/// What the operator's machine lends to logins.
+/// The credentials from the operator's machine.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct LocalKeys<'a> {
     /// Socket of an SSH agent.
@@ -101,7 +101,7 @@ pub(super) struct LocalKeys<'a> {
     pub default_keys: &'a [PathBuf],
 }
 
-/// What the operator's machine lends to logins, and what sessions share. Clones share it too.
+/// The operator's credentials and the state that sessions share. Clones share it too.
 #[derive(Clone, Debug, Default)]
 pub struct SshOptions {
     /// Socket of an SSH agent.
@@ -113,7 +113,7 @@ pub struct SshOptions {
 }
 
 impl SshOptions {
-    /// What OpenSSH's client would use: `SSH_AUTH_SOCK`, and the usual key files in `~/.ssh`.
+    /// Uses the defaults of OpenSSH's client: `SSH_AUTH_SOCK` and the usual key files in `~/.ssh`.
     pub fn from_env() -> Self {
         let home = std::env::home_dir();
         Self {
@@ -126,7 +126,7 @@ impl SshOptions {
         }
     }
 
-    /// Of it, what logins are lent.
+    /// Returns the credentials for logins.
     pub(super) fn lent(&self) -> LocalKeys<'_> {
         LocalKeys { agent: self.agent.as_deref(), default_keys: &self.default_keys }
     }

@@ -1,4 +1,4 @@
-//! What a connection begins with: TCP, the SSH handshake over a wire, and the settings of both.
+//! Connection setup: TCP, the SSH handshake, and their settings.
 
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -14,11 +14,11 @@ use super::failure::{ConnectFailure, connect};
 use super::target::SshTarget;
 use crate::host::{MachineError, PortStream};
 
-/// The system gives a connection up when what was sent has been unheard for so long (tcp(7), TCP_USER_TIMEOUT). Keepalives
-/// find out who is silent; they wait behind an upload that a pulled cable holds up.
+/// The kernel drops a connection if sent data is unacknowledged for this long (tcp(7), TCP_USER_TIMEOUT). Keepalives detect a silent peer,
+/// but they queue behind an upload that a network failure has blocked.
 const UNHEARD: Duration = Duration::from_secs(45);
 
-/// Connects to a target that this machine has a way to.
+/// Connects directly to a target.
 pub(super) async fn tcp(target: &SshTarget) -> Result<TcpStream, MachineError> {
     let connecting = async {
         let addresses: Vec<_> = tokio::net::lookup_host((target.address.as_str(), target.port))
@@ -35,7 +35,7 @@ pub(super) async fn tcp(target: &SshTarget) -> Result<TcpStream, MachineError> {
     dialled.map_err(|failure| connect(target, failure))
 }
 
-/// Speaks SSH over a wire until keys are exchanged and the server's own key is judged.
+/// Runs the SSH handshake on a stream, through the key exchange and the host key check.
 pub(super) async fn shake_hands<H>(
     target: &SshTarget,
     wire: Box<dyn PortStream>,
@@ -70,7 +70,7 @@ fn config(recorded: &[Algorithm]) -> client::Config {
     let (mut keys, others): (Vec<_>, Vec<_>) = ours.into_iter().partition(is_recorded);
     keys.extend(others);
     client::Config {
-        // AES-GCM is twice as fast as ChaCha20 where the CPU has AES, and CTR a third of it.
+        // On CPUs with AES instructions, AES-GCM is twice as fast as ChaCha20, and CTR has a third of its speed.
         preferred: Preferred {
             key: Cow::Owned(keys),
             cipher: Cow::Borrowed(&[
@@ -81,11 +81,11 @@ fn config(recorded: &[Algorithm]) -> client::Config {
                 cipher::AES_192_CTR,
                 cipher::AES_128_CTR,
             ]),
-            // What is sent is compressed already.
+            // The payload is already compressed.
             compression: Cow::Borrowed(&[compression::NONE]),
             ..Preferred::DEFAULT
         },
-        // A command may be silent for an hour; a peer that is gone is found out by keepalives.
+        // A command may be silent for an hour. Keepalives detect a dead peer.
         inactivity_timeout: None,
         keepalive_interval: Some(Duration::from_secs(10)),
         keepalive_max: 3,

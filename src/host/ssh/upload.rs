@@ -1,4 +1,4 @@
-//! Bringing bytes to a host, as root.
+//! Uploads files to a host as root.
 
 use std::io::{self, Read};
 use std::sync::Arc;
@@ -15,25 +15,25 @@ use crate::host::{MachineError, quote};
 
 /// Bytes per read.
 const CHUNK: usize = 256 << 10;
-/// A transfer that has not moved for so long has failed.
+/// A transfer fails if it makes no progress for this long.
 pub(super) const STALL: Duration = Duration::from_secs(180);
 
-/// How long root may take to move a file, from one file system to another at worst.
+/// Timeout for root to move a file, in the worst case across file systems.
 const FETCH: Duration = Duration::from_secs(900);
 
-/// Where files wait for root, if sudo asks for a password: it is on disk, and most often on the file system that the file is meant for.
+/// Where uploads wait for root if sudo needs a password. It is on disk, and usually on the destination's file system.
 pub(super) const WAYPOINT: &str = "/var/tmp";
 
-/// Makes a directory for one file, and removes those that killed runs left a day ago or longer.
+/// Creates a directory for one upload, and removes those that killed runs left at least a day ago.
 const STAGE: &str =
     "find /var/tmp -maxdepth 1 -name 'kk-upload.*' -user \"$(id -un)\" -type d -mtime +0 -exec rm -rf --one-file-system {} + 2>/dev/null
 mktemp -d /var/tmp/kk-upload.XXXXXXXX || mktemp -d -t kk-upload.XXXXXXXX";
 
-/// Writes its standard input to `$1` if it is `$2` bytes long, by way of a file beside it. One line, no quotes that
-/// any login shell would read differently. It outlives its connection for as long as it takes to clean up.
+/// Writes standard input to `$1` via a temporary file, if it is `$2` bytes long. One line, without quotes that login shells would parse
+/// differently. Survives a lost connection long enough to clean up.
 const RECEIVE: &str = r#"trap "" PIPE; LC_ALL=C; export LC_ALL; PATH=$PATH:/usr/bin:/bin; p=$1; umask 022; mkdir -p "${p%/*}/" || exit 1; umask 077; t=$p.kk-part.$$; if cat >"$t"; then n=$(wc -c <"$t"); if [ "$n" -eq "$2" ]; then mv -fT "$t" "$p" && exit 0; else echo "$n of $2 bytes arrived" >&2; fi; fi; rm -f "$t"; exit 1"#;
 
-/// Uploads for [`crate::host::Machine::upload`].
+/// Implements [`crate::host::Machine::upload`].
 pub(super) async fn upload(
     session: &Session,
     source: Box<dyn Read + Send>,
@@ -51,12 +51,12 @@ pub(super) async fn upload(
     send(session, source, size, path, &command).await
 }
 
-/// With a password for sudo on standard input, the payload cannot come there too. So it goes to a directory of the user's
-/// own, and root fetches it from there.
+/// Uploads to a directory of the login user, from which root moves the file. Needed if standard input carries the sudo password and so
+/// cannot carry the payload.
 async fn staged(session: &Session, source: Box<dyn Read + Send>, size: u64, path: &str) -> Result<(), MachineError> {
     let made = session.script_within(STAGE, false, STALL).await?;
     let folder = made.stdout.trim().to_string();
-    // Root removes this directory later: it must be the one that was made, whatever else the login prints.
+    // Root removes this directory later, so make sure that it is the one just created, whatever else the login prints.
     let is_made =
         folder.starts_with('/') && folder.rsplit('/').next().is_some_and(|name| name.starts_with("kk-upload."));
     if made.status != 0 || !is_made || folder.contains(char::is_control) {
@@ -66,7 +66,7 @@ async fn staged(session: &Session, source: Box<dyn Read + Send>, size: u64, path
     let sent = send(session, source, size, &staged, &receive(&staged, size)).await;
     let (folder, staged, target) = (quote(&folder), quote(&staged), quote(path));
     let fetch = match sent {
-        // A file that is moved keeps the security label of the place that it came from.
+        // A moved file keeps the security label of its original location.
         Ok(()) => format!(
             "p={target}\nmkdir -p \"${{p%/*}}/\" && chown root:root {staged} && chmod 600 {staged} && mv -fT {staged} \"$p\"\n\
              s=$?\nrm -rf --one-file-system -- {folder}\ncommand -v restorecon >/dev/null && restorecon -F \"$p\" 2>/dev/null\nexit $s"
@@ -85,7 +85,7 @@ fn receive(path: &str, size: u64) -> String {
     format!("/bin/sh -c '{RECEIVE}' kk-upload {} {size}", quote(path))
 }
 
-/// Streams the source into a command and checks how that ended.
+/// Streams the source into a command and checks its exit status.
 async fn send(
     session: &Session,
     source: Box<dyn Read + Send>,
@@ -122,7 +122,7 @@ async fn send(
     }
 }
 
-/// Reads the source on a thread for blocking work. Ends when the receiver has gone.
+/// Reads the source on a blocking thread. Stops when the receiver is dropped.
 fn pump(mut source: Box<dyn Read + Send>, size: u64, sender: &mpsc::Sender<io::Result<Bytes>>, moved: &AtomicU64) {
     let mut total = 0u64;
     loop {
@@ -157,7 +157,7 @@ fn pump(mut source: Box<dyn Read + Send>, size: u64, sender: &mpsc::Sender<io::R
     }
 }
 
-/// Returns when the counter has stood still for [`STALL`].
+/// Returns once the counter has not changed for [`STALL`].
 pub(super) async fn stalled(moved: &AtomicU64) {
     loop {
         let before = moved.load(Ordering::Relaxed);

@@ -1,4 +1,4 @@
-//! One request of Docker's, answered by the first server that has what is asked for.
+//! Forwards a Docker request to the first server that has the requested content.
 
 use std::collections::HashMap;
 use std::io;
@@ -28,17 +28,17 @@ use crate::image::egress::{AllowedHost, RegistryHosts};
 use crate::image::tls::{Identity, ServerTrust, TlsError, client_config_as};
 use crate::printable;
 
-/// For a connection to a server, before the next one is asked; as containerd has it in `hosts.toml`.
+/// Connect timeout before the next server is tried, as containerd has in `hosts.toml`.
 const CONNECT: Duration = Duration::from_secs(2);
-/// For the next bytes of an answer.
+/// Timeout for the next bytes of a response.
 const SILENCE: Duration = Duration::from_secs(60);
-/// Clients that are kept: one for each registry that differs in its certificates.
+/// Maximum number of cached clients. Each registry with different certificates needs its own.
 const CLIENTS: usize = 16;
-/// How often a server may lead to another address.
+/// Maximum number of redirects.
 const REDIRECTS: usize = 5;
-/// Headers of a pull that the server needs.
+/// Request headers to forward to the server.
 const ASKED: [HeaderName; 3] = [ACCEPT, RANGE, IF_NONE_MATCH];
-/// Headers of an answer that Docker needs.
+/// Response headers to forward to Docker.
 const TOLD: [HeaderName; 6] = [
     CONTENT_TYPE,
     CONTENT_LENGTH,
@@ -50,18 +50,18 @@ const TOLD: [HeaderName; 6] = [
 
 pub(super) type ForwardedBody = UnsyncBoxBody<Bytes, io::Error>;
 
-/// Asks the servers of containerd's `hosts.toml` files.
+/// Forwards requests to the servers in containerd's `hosts.toml` files.
 pub struct Forwarder {
     /// `/etc/containerd/certs.d`
     folder: PathBuf,
-    /// Further hosts that belong to the registries.
+    /// Additional hosts that belong to the registries.
     hosts: RegistryHosts,
-    /// By the digest of all that a client is made of, so that a new certificate makes a new one.
+    /// Keyed by a digest of the client's configuration, so that a new certificate gives a new client.
     clients: Mutex<HashMap<Digest, reqwest::Client>>,
     events: Events,
 }
 
-/// Why a server gives no answer.
+/// Why a server did not respond.
 #[derive(Debug, thiserror::Error)]
 enum ServerError {
     #[error("cannot read {path}")]
@@ -89,12 +89,12 @@ impl From<reqwest::Error> for ServerError {
 }
 
 impl Forwarder {
-    /// `folder` is containerd's, with a directory for each registry. They may lead to their own host, and to those that are `allowed`.
+    /// `folder` is containerd's directory, with a subdirectory per registry. Registries may redirect to their own host and to `allowed`.
     pub fn new(folder: PathBuf, allowed: &[AllowedHost], events: Events) -> Self {
         Self { folder, hosts: RegistryHosts::new(allowed), clients: Mutex::default(), events }
     }
 
-    /// The answer to a request for an image of `registry`.
+    /// Handles a request for an image of `registry`.
     pub(super) async fn answer<T>(&self, registry: &str, request: Request<T>) -> Response<ForwardedBody> {
         let (method, path) = (request.method(), request.uri().path());
         if *method != Method::GET && *method != Method::HEAD {
@@ -106,7 +106,7 @@ impl Forwarder {
         let Some(asked) = path.strip_prefix("/v2").filter(|rest| rest.is_empty() || rest.starts_with('/')) else {
             return refusal(StatusCode::NOT_FOUND, "UNSUPPORTED", "this is the API of a registry, below /v2/");
         };
-        // What comes before a pull: whether there is a registry, and which login it wants.
+        // The request before a pull, which checks that this is a registry and which authentication it needs.
         if asked.trim_matches('/').is_empty() {
             return response(StatusCode::OK, &json!({}));
         }
@@ -198,7 +198,7 @@ impl Forwarder {
         };
         let client = reqwest::Client::builder()
             .tls_backend_preconfigured(client_config_as(identity.as_ref(), trust)?)
-            // The environment's proxy may be this one.
+            // The proxy in the environment may be this very proxy.
             .no_proxy()
             .redirect(self.redirects())
             .connect_timeout(CONNECT)
@@ -211,7 +211,7 @@ impl Forwarder {
         Ok(client)
     }
 
-    /// Inside the gap nobody is asked but the registries that the cluster file names, and the hosts that it allows them.
+    /// Inside the air gap, redirects may lead only to the registries in the cluster file and the hosts that it allows for them.
     fn redirects(&self) -> Policy {
         let hosts = self.hosts.clone();
         Policy::custom(move |attempt| {
@@ -220,7 +220,7 @@ impl Forwarder {
         })
     }
 
-    /// Docker shows the message of an answer such as this one, and of none with a status above 499.
+    /// Builds an error response that Docker will display. Docker hides the message if the status is above 499.
     fn failed(&self, registry: &str, failures: Vec<String>) -> Response<ForwardedBody> {
         let message = format!("images of {registry} cannot be pulled: {}", failures.join("; "));
         self.events.emit(Event::Warning { message: message.clone() });
@@ -228,12 +228,12 @@ impl Forwarder {
     }
 }
 
-/// An error as registries tell it (distribution specification, "Error Codes").
+/// Builds a registry error response (distribution specification, "Error Codes").
 pub(super) fn refusal(status: StatusCode, code: &str, message: &str) -> Response<ForwardedBody> {
     response(status, &json!({ "errors": [{ "code": code, "message": message }] }))
 }
 
-/// An answer without content.
+/// Builds a response without a body.
 pub(super) fn empty(status: StatusCode) -> Response<ForwardedBody> {
     let mut response = Response::new(Empty::new().map_err(|never| match never {}).boxed_unsync());
     *response.status_mut() = status;

@@ -1,4 +1,4 @@
-//! containerd's `hosts.toml`: which servers are asked for the images of a registry, and how (containerd, `docs/hosts.md`).
+//! containerd's `hosts.toml`: the servers and settings for pulling the images of a registry (containerd, `docs/hosts.md`).
 
 use std::collections::BTreeMap;
 use std::io;
@@ -10,21 +10,21 @@ use serde::Deserialize;
 use crate::cluster::names;
 use crate::disk::{self, DocumentKind};
 
-/// A server that is asked.
+/// A server to pull from.
 #[derive(Clone, Debug)]
 pub struct MirrorServer {
-    /// Up to where the name of a repository follows: `https://registry.local:5443/v2/registry.k8s.io`.
+    /// The URL prefix before the repository name: `https://registry.local:5443/v2/registry.k8s.io`.
     pub url: String,
     /// PEM file of the CA that signed its certificate.
     pub ca: Option<PathBuf>,
     /// PEM files of the client's certificate and of its key.
     pub client: Option<(PathBuf, PathBuf)>,
     pub skip_verify: bool,
-    /// The header `authorization`.
+    /// The `authorization` header.
     pub authorization: Option<SecretString>,
 }
 
-/// Why it is not known who to ask.
+/// Why the servers for a registry cannot be determined.
 #[derive(Debug, thiserror::Error)]
 pub enum HostsError {
     #[error("{0:?} is not the name of a registry")]
@@ -54,7 +54,7 @@ struct HostsToml {
 
 #[derive(Default, Deserialize)]
 struct MirrorSettings {
-    /// The URL is that of the API, with `/v2`; else containerd adds that.
+    /// The URL already includes the API path `/v2`. Otherwise containerd appends it.
     #[serde(default)]
     override_path: bool,
     ca: Option<PathBuf>,
@@ -66,13 +66,13 @@ struct MirrorSettings {
     header: BTreeMap<String, SecretString>,
 }
 
-/// The servers for a registry (`registry.k8s.io`, `192.0.2.15:5000`) in their order, from the files in containerd's directory.
+/// Returns the servers for a registry (`registry.k8s.io`, `192.0.2.15:5000`) in order, from the files in containerd's directory.
 pub fn servers(folder: &Path, registry: &str) -> Result<Vec<MirrorServer>, HostsError> {
-    // It becomes the name of a directory.
+    // The name is used as a directory name.
     if !names::is_host_with_port(registry) {
         return Err(HostsError::Name(registry.chars().take(100).collect()));
     }
-    // Docker has another name for the API of Docker Hub.
+    // Docker uses a different host name for the Docker Hub API.
     let registry = if registry == "registry-1.docker.io" { "docker.io" } else { registry };
     let own = folder.join(registry).join("hosts.toml");
     let path = if own.exists() { own } else { folder.join("_default/hosts.toml") };
@@ -87,7 +87,7 @@ fn parse(text: &str) -> Result<Vec<MirrorServer>, toml::de::Error> {
     for (url, settings) in file.host {
         servers.push(server(&url, settings.try_into()?));
     }
-    // containerd asks the server itself last.
+    // containerd tries the `server` entry last.
     servers.extend(file.server.map(|url| server(&url, file.settings)));
     Ok(servers)
 }

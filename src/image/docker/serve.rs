@@ -1,4 +1,4 @@
-//! The proxy itself: `CONNECT` (RFC 9110, section 9.3.6), and TLS with a certificate for the registry that Docker means.
+//! The proxy server: `CONNECT` (RFC 9110, section 9.3.6), then TLS with a certificate for the registry that Docker requested.
 
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -21,18 +21,18 @@ use super::forward::{ForwardedBody, Forwarder, empty, refusal};
 use crate::digest::Digest;
 use crate::http_server::{http, serve_each};
 
-/// Connections at a time. Docker pulls three layers of an image at a time, and the kubelet a few images.
+/// Maximum number of concurrent connections. Docker pulls three layers of an image at a time, and the kubelet a few images.
 const CONNECTIONS: usize = 256;
-/// How long a client may take for its headers and for the TLS handshake.
+/// Timeout for a client's headers and for the TLS handshake.
 const HANDSHAKE: Duration = Duration::from_secs(10);
 
-/// Gives the certificate for the name of a registry.
+/// Returns the TLS configuration with a certificate for a registry name.
 pub type Certify = Box<dyn Fn(&str) -> Option<Arc<ServerConfig>> + Send + Sync>;
 
-/// What the proxy works with.
+/// The state of the proxy.
 pub struct Proxy {
     pub forwarder: Forwarder,
-    /// Who knows this word may pull with the account of this node.
+    /// The proxy password. Anyone who knows it can pull with this node's credentials.
     pub word: SecretString,
     pub certify: Certify,
 }
@@ -47,14 +47,14 @@ pub async fn serve(listener: TcpListener, proxy: Proxy) {
                 let (proxy, place) = (proxy.clone(), place.clone());
                 async move { Ok::<_, Infallible>(connect(proxy, place, request)) }
             });
-            // It ends with an error where the client goes away.
+            // Fails if the client disconnects.
             let _ = http(HANDSHAKE).serve_connection(TokioIo::new(stream), service).with_upgrades().await;
         }
     };
     serve_each(listener, CONNECTIONS, serve).await;
 }
 
-/// Lets Docker speak to the registry that it asks for, which is this program.
+/// Handles `CONNECT`. This process then acts as the requested registry.
 fn connect(
     proxy: Arc<Proxy>,
     place: Arc<OwnedSemaphorePermit>,
@@ -63,7 +63,7 @@ fn connect(
     if request.method() != Method::CONNECT {
         return refusal(StatusCode::METHOD_NOT_ALLOWED, "UNSUPPORTED", "this is a proxy for HTTPS");
     }
-    // By their digests, so that it takes as long wherever the first difference is.
+    // Compare digests, so that the time does not depend on where the first difference is.
     let digest = |text: &[u8]| Digest::of(text);
     let said = request.headers().get(PROXY_AUTHORIZATION).map(|said| digest(said.as_bytes()));
     if said != Some(digest(login(&proxy.word).expose_secret().as_bytes())) {
@@ -93,7 +93,7 @@ fn connect(
     empty(StatusCode::OK)
 }
 
-/// What Docker says to its proxy: the word of the proxy's address (RFC 7617).
+/// Returns the header that Docker sends for the password in the proxy URL (RFC 7617).
 fn login(word: &SecretString) -> SecretString {
     format!("Basic {}", BASE64.encode(format!("docker:{}", word.expose_secret()))).into()
 }

@@ -1,4 +1,4 @@
-//! Harbor's own garbage collection, which runs while it serves.
+//! Harbor's garbage collection, which runs while Harbor keeps serving.
 
 use std::time::{Duration, Instant};
 
@@ -9,7 +9,7 @@ use serde_json::json;
 use super::HarborClient;
 use crate::image::error::RegistryError;
 
-/// How long it may take. A registry with terabytes of images needs hours.
+/// Timeout for a collection. A registry with terabytes of images needs hours.
 const PATIENCE: Duration = Duration::from_secs(12 * 3600);
 const PAUSE: Duration = Duration::from_secs(2);
 
@@ -18,12 +18,12 @@ struct GarbageRun {
     id: u64,
     #[serde(default)]
     job_status: String,
-    /// JSON in a text.
+    /// JSON encoded as a string.
     #[serde(default)]
     job_parameters: String,
 }
 
-/// What a run has done, as Harbor counts it (`src/controller/gc/callback.go`).
+/// The counts that Harbor reports for a run (`src/controller/gc/callback.go`).
 #[derive(Deserialize, Default)]
 struct Freed {
     #[serde(default)]
@@ -31,10 +31,10 @@ struct Freed {
 }
 
 impl HarborClient {
-    /// Frees the space of what no image names, waits for the end, and says how many blobs went. Images without a tag stay: they may
-    /// be others'.
+    /// Deletes unreferenced blobs, waits for completion, and returns how many were deleted. Keeps untagged images, which may belong to
+    /// others.
     ///
-    /// Harbor spares what has come within the last two hours.
+    /// Harbor keeps anything uploaded within the last two hours.
     pub async fn collect_garbage(&self) -> Result<u64, RegistryError> {
         let before = self.last_run().await?.map_or(0, |run| run.id);
         let order = json!({

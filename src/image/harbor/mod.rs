@@ -1,6 +1,6 @@
-//! What only a Harbor has: projects, accounts, replication, garbage that is collected while it runs.
+//! Harbor-specific features: projects, accounts, replication and online garbage collection.
 //!
-//! Calls and fields are those of version 2.0 of its API (`api/v2.0/swagger.yaml` in Harbor's repository).
+//! Requests and fields follow version 2.0 of its API (`api/v2.0/swagger.yaml` in Harbor's repository).
 
 mod garbage;
 mod password;
@@ -26,42 +26,42 @@ use super::error::RegistryError;
 use super::registry::RegistryAccess;
 use super::transport::{Call, CallBody};
 
-/// Says that projects are named, and not numbered.
+/// The header that says that a project is given by name, not by ID.
 const BY_NAME: HeaderName = HeaderName::from_static("x-is-resource-name");
 
-/// More than any answer that is read here.
+/// Response size limit, larger than any response that is expected here.
 const LARGEST_ANSWER: u64 = 1 << 20;
 
-/// What must be there.
+/// The desired state of a Harbor.
 #[derive(Clone, Debug)]
 pub struct HarborSetup {
-    /// By name. Those that are made are private where nothing else is said.
+    /// By name. New projects are private by default.
     pub projects: BTreeMap<String, Project>,
     pub robots: Vec<RobotAccount>,
-    /// The administrator's password until now, where it may be another one.
+    /// The previous administrator password, if it may differ from the current one.
     pub password_before: Option<SecretString>,
 }
 
-/// A Harbor and its administrator.
+/// A Harbor client with administrator credentials.
 pub struct HarborClient {
     access: RegistryAccess,
     client: RegistryClient,
 }
 
 impl HarborClient {
-    /// `access` has the administrator's name and password. Connects nowhere yet.
+    /// Creates the client without connecting. `access` has the administrator's name and password.
     pub fn new(access: &RegistryAccess) -> Result<Self, RegistryError> {
         Ok(Self { access: access.clone(), client: RegistryClient::new(access)? })
     }
 
-    /// A client for the registry if it is a Harbor; `None` for every other one.
+    /// Returns a client if the registry is a Harbor, and `None` otherwise.
     pub async fn find(access: &RegistryAccess) -> Result<Option<Self>, RegistryError> {
         let harbor = Self::new(access)?;
         let said = harbor.ask(Method::GET, "ping", None, "asking whether it is a Harbor".into(), &[]).await;
         Ok(said.is_ok_and(|said| said.is_some_and(|text| text.as_ref() == b"Pong")).then_some(harbor))
     }
 
-    /// Makes what is missing, and says how many things that were.
+    /// Creates whatever is missing, and returns the number of changes.
     pub async fn prepare(&self, wanted: &HarborSetup) -> Result<usize, RegistryError> {
         let mut changed = usize::from(self.take_password(wanted.password_before.as_ref()).await?);
         for (name, project) in &wanted.projects {
@@ -73,7 +73,7 @@ impl HarborClient {
         Ok(changed)
     }
 
-    /// One call. `None` where Harbor answers with one of the statuses `but`.
+    /// Sends one request. Returns `None` if the status is one of `but`.
     async fn ask(
         &self,
         method: Method,
@@ -84,7 +84,7 @@ impl HarborClient {
     ) -> Result<Option<Bytes>, RegistryError> {
         let subject = self.client.subject("", doing);
         let mut call = Call::new(method, self.client.transport().beside(&format!("api/v2.0/{path}"))?, subject.clone());
-        // Harbor takes a project whose name is a number for the one with that ID otherwise.
+        // Otherwise Harbor treats a numeric project name as an ID.
         call = call.header(BY_NAME, HeaderValue::from_static("true"));
         if let Some(body) = body {
             call = call.header(CONTENT_TYPE, HeaderValue::from_static("application/json"));
@@ -97,7 +97,7 @@ impl HarborClient {
         Ok(Some(self.client.transport().body(response, LARGEST_ANSWER, &subject).await?.unwrap_or_default()))
     }
 
-    /// What Harbor says at a path, as far as it is understood.
+    /// Fetches a path and parses the known fields of the response.
     async fn read<T: DeserializeOwned>(&self, path: &str, doing: String) -> Result<T, RegistryError> {
         let said = self.ask(Method::GET, path, None, doing.clone(), &[]).await?.unwrap_or_default();
         serde_json::from_slice(&said).map_err(|error| {

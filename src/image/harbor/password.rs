@@ -1,4 +1,4 @@
-//! The administrator's password, which Harbor takes from its settings once and keeps itself from then on.
+//! The administrator's password. Harbor reads it from its settings once, and stores it itself from then on.
 
 use std::time::Duration;
 
@@ -11,15 +11,12 @@ use crate::image::client::RegistryClient;
 use crate::image::error::RegistryError;
 use crate::image::registry::RegistryAccess;
 
-/// The administrator has this number in every Harbor (`make/migrations/postgresql/0001_initial_schema.up.sql`).
+/// The administrator's user ID in every Harbor (`make/migrations/postgresql/0001_initial_schema.up.sql`).
 const ADMINISTRATOR: u64 = 1;
 
 impl HarborClient {
-    /// Lets the administrator have the password that this client logs in with, where `before` is still the one that counts. True
-    /// where it was changed.
-    ///
-    /// # Errors
-    /// Neither of the two is taken.
+    /// Changes the administrator's password to this client's password, if `before` is still in effect. Returns whether it was changed.
+    /// Fails if Harbor accepts neither password.
     pub(super) async fn take_password(&self, before: Option<&SecretString>) -> Result<bool, RegistryError> {
         let doing = || "logging in as administrator".to_owned();
         let refused = match self.ask(Method::GET, "users/current", None, doing(), &[]).await {
@@ -28,7 +25,7 @@ impl HarborClient {
             Err(error) => return Err(error),
         };
         let (Some(before), Some(now)) = (before, &self.access.password) else { return Err(refused) };
-        // After a wrong password Harbor takes none for 1.5 s (`src/core/auth/authenticator.go`).
+        // After a wrong password, Harbor rejects all logins of the user for 1.5 s (`src/core/auth/authenticator.go`).
         tokio::time::sleep(Duration::from_secs(2)).await;
         let access = RegistryAccess { password: Some(before.clone()), ..self.access.clone() };
         let old = Self { client: RegistryClient::new(&access)?, access };
@@ -36,7 +33,7 @@ impl HarborClient {
         let path = format!("users/{ADMINISTRATOR}/password");
         match old.ask(Method::PUT, &path, Some(change), "changing the administrator's password".into(), &[]).await {
             Ok(_) => Ok(true),
-            // Both are wrong: what counts for people is that of the cluster file.
+            // Both are wrong. Report the error for the password in the cluster file.
             Err(RegistryError::Unauthorized { .. }) => Err(refused),
             Err(error) => Err(error),
         }

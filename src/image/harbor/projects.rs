@@ -1,4 +1,4 @@
-//! Projects: who sees them, how much they hold, and which tags they keep.
+//! Harbor projects: visibility, quota and tag retention.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,27 +9,27 @@ use serde_json::{Value, json};
 use super::HarborClient;
 use crate::image::error::RegistryError;
 
-/// What a project must be. `None` leaves what is set in Harbor.
+/// The desired state of a project. `None` keeps the value in Harbor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Project {
-    /// Whether everybody may pull without a login.
+    /// Whether anonymous pulls are allowed.
     pub public: Option<bool>,
-    /// The most that its images may take, in bytes, or [`NO_LIMIT`].
+    /// The storage quota in bytes, or [`NO_LIMIT`].
     pub quota: Option<i64>,
-    /// How many of the newest tags of each repository stay.
+    /// The number of newest tags to keep in each repository.
     pub keep_tags: Option<u32>,
 }
 
-/// Every night; seconds first, as Harbor has it.
+/// Every night. Harbor's cron format starts with seconds.
 const NIGHTLY: &str = "0 0 2 * * *";
 
-/// A quota that is none, as Harbor has it.
+/// Harbor's value for an unlimited quota.
 pub const NO_LIMIT: i64 = -1;
 
 #[derive(Deserialize)]
 struct FoundProject {
     project_id: u64,
-    /// Texts, also for what is true or false.
+    /// All values are strings, including booleans.
     #[serde(default)]
     metadata: BTreeMap<String, String>,
 }
@@ -42,7 +42,7 @@ struct Quota {
 }
 
 impl HarborClient {
-    /// Makes those of these projects that are missing. What the account may not look for is left to whoever pushes.
+    /// Creates the missing projects. A project that the account may not query is left for the push to handle.
     pub async fn make_projects(&self, names: &BTreeSet<String>) -> Result<(), RegistryError> {
         for project in names {
             let refused = |error: &RegistryError| {
@@ -67,8 +67,7 @@ impl HarborClient {
         Ok(())
     }
 
-    /// Makes the project where it is missing, private unless told otherwise, and sets what is wanted of it. Gives how many things were
-    /// changed.
+    /// Creates the project if it is missing, private by default, and applies the desired settings. Returns the number of changes.
     pub(super) async fn project(&self, name: &str, wanted: &Project) -> Result<usize, RegistryError> {
         let mut changed = usize::from(!self.has_project(name).await? && self.make_project(name).await?);
         if *wanted == Project::default() {
@@ -98,14 +97,14 @@ impl HarborClient {
         Ok(self.ask(Method::HEAD, &format!("projects?project_name={name}"), None, doing, &[404]).await?.is_some())
     }
 
-    /// False where somebody else has made it meanwhile.
+    /// Returns false if another client created the project in the meantime.
     async fn make_project(&self, name: &str) -> Result<bool, RegistryError> {
         let project = json!({ "project_name": name, "metadata": { "public": "false" }, "storage_limit": NO_LIMIT });
         let made = self.ask(Method::POST, "projects", Some(project), format!("making project {name}"), &[409]).await?;
         Ok(made.is_some())
     }
 
-    /// Lets the project hold so many bytes. False where that is so already.
+    /// Sets the project's quota. Returns false if it was already set.
     async fn limit(&self, name: &str, project: u64, bytes: i64) -> Result<bool, RegistryError> {
         let doing = || format!("setting the quota of project {name}");
         let quotas: Vec<Quota> =
@@ -122,7 +121,8 @@ impl HarborClient {
         Ok(true)
     }
 
-    /// Keeps the newest tags of each repository; `policy` is the one that the project has. False where it says so already.
+    /// Sets a policy that keeps the newest tags of each repository. `policy` is the project's current one. Returns false if it already
+    /// matches.
     async fn keep_tags(&self, name: &str, project: u64, policy: Option<u64>, keep: u32) -> Result<bool, RegistryError> {
         let doing = || format!("setting which tags project {name} keeps");
         let wanted = retention(project, keep);
@@ -141,7 +141,7 @@ impl HarborClient {
     }
 }
 
-/// Whether a policy that Harbor has is the wanted one: one rule, with its number and its choice of tags.
+/// Whether Harbor's policy matches the desired one: a single rule with the same count and tag selector.
 fn keeps_as(now: &Value, wanted: &Value) -> bool {
     let same = |path: &str| now.pointer(path) == wanted.pointer(path);
     now.pointer("/rules").and_then(Value::as_array).is_some_and(|rules| rules.len() == 1)
@@ -149,8 +149,8 @@ fn keeps_as(now: &Value, wanted: &Value) -> bool {
         && same("/rules/0/tag_selectors/0/extras")
 }
 
-/// A policy with one rule for all repositories of a project (`src/pkg/retention/policy`). The rule counts the newest images, and unless it
-/// is told otherwise those without a tag too: a tag that moves at every push would push all others out.
+/// Builds a policy with one rule for all repositories of a project (`src/pkg/retention/policy`). By default the rule counts untagged images
+/// among the newest too, so a tag that moves with every push would displace all others.
 fn retention(project: u64, keep: u32) -> Value {
     let all = |decoration: &str| json!({ "kind": "doublestar", "decoration": decoration, "pattern": "**" });
     let mut tagged = all("matches");

@@ -1,57 +1,57 @@
-//! The lines of one configuration file as blocks, each with the conditions under which it counts.
+//! Parses one configuration file into blocks, each with the conditions under which it applies.
 
 use std::sync::Arc;
 
 use super::words::{arguments, keyword};
 
-/// What one block says, and for whom.
+/// The conditions and settings of one block.
 #[derive(Clone, Debug)]
 pub(super) struct SshConfigBlock {
-    /// All must hold: a file that is included in a block counts where that does.
+    /// All must match. A file included from a block inherits that block's conditions.
     pub conditions: Vec<Condition>,
     pub entries: Vec<SshConfigSetting>,
 }
 
-/// What the head of a block asks for.
+/// The condition in the first line of a block.
 #[derive(Clone, Debug)]
 pub(super) enum Condition {
-    /// A `Host` line: one pattern at least matches, and none that begins with `!`.
+    /// A `Host` line: at least one pattern matches, and no pattern that starts with `!` does.
     Host(Arc<[String]>),
-    /// A `Match` line that asks for what is not looked at here.
+    /// A `Match` line with unsupported criteria.
     Never,
 }
 
-/// A setting that is looked at.
+/// A supported setting.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum SshConfigSetting {
     HostName(String),
     Port(u16),
     User(String),
     IdentityFile(String),
-    /// `none` for a `ProxyCommand` too: whichever of the two comes first takes the other's place.
+    /// A `ProxyCommand` is stored as `none`, because whichever of the two options comes first overrides the other.
     ProxyJump(String),
 }
 
-/// What a file consists of, in its order.
+/// An item of a file, in file order.
 #[derive(Debug)]
 pub(super) enum SshConfigItem {
     Block(SshConfigBlock),
-    /// Files to read here, with the conditions of the block that the line stands in.
+    /// Files to include here, with the conditions of the enclosing block.
     Include {
         conditions: Vec<Condition>,
         patterns: Vec<String>,
     },
 }
 
-/// A line that cannot be read.
+/// A line that cannot be parsed.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct BadLine {
-    /// Counted from 1.
+    /// 1-based.
     pub line: usize,
     pub reason: String,
 }
 
-/// Reads a text. `outer` are the conditions of the block that includes it.
+/// Parses a file. `outer` has the conditions of the block that includes it.
 pub(super) fn pieces(text: &str, outer: &[Condition]) -> Result<Vec<SshConfigItem>, BadLine> {
     let mut pieces = Vec::new();
     let mut block = SshConfigBlock { conditions: outer.to_vec(), entries: Vec::new() };
@@ -63,7 +63,7 @@ pub(super) fn pieces(text: &str, outer: &[Condition]) -> Result<Vec<SshConfigIte
         if !known.contains(&keyword.as_str()) {
             continue;
         }
-        // A command is not taken apart: its quotes are the shell's.
+        // Do not split a command: its quoting follows shell rules.
         if keyword == "proxycommand" {
             block.entries.push(SshConfigSetting::ProxyJump("none".into()));
             continue;
@@ -121,7 +121,7 @@ mod tests {
         );
         assert_eq!(bad("Host \"a\nPort 22").line, 1);
         assert_eq!(bad("User # ann").reason, "there is nothing behind the keyword");
-        // What is not looked at may be as it likes.
+        // Unsupported settings are not validated.
         assert!(pieces("SendEnv \"LANG\nProxyCommand sh -c \"x'\nFrobnicate", &[]).is_ok());
     }
 

@@ -7,11 +7,11 @@ use super::{SshConfig, SshConfigError};
 use crate::disk::{self, DocumentKind};
 use crate::host::ssh::glob::glob_matches;
 
-/// Files in all.
+/// Maximum total number of files.
 const MOST_FILES: usize = 256;
-/// Files within files; ssh(1) has the same limit.
+/// Maximum include depth, as in ssh(1).
 const DEEPEST: usize = 16;
-/// Entries of a directory that a pattern is held against.
+/// Maximum number of directory entries to match against a pattern.
 const MOST_ENTRIES: usize = 10_000;
 
 pub(super) struct SshConfigReader<'a> {
@@ -21,7 +21,7 @@ pub(super) struct SshConfigReader<'a> {
 }
 
 impl<'a> SshConfigReader<'a> {
-    /// Reads a file and what it includes; `home` is what `~` stands for, and where `.ssh` lies.
+    /// Reads a file and its includes. `home` is the value of `~` and the parent of `.ssh`.
     pub fn read(path: &Path, home: Option<&'a Path>) -> Result<SshConfig, SshConfigError> {
         let mut reader = Self { home, files: 0, blocks: Vec::new() };
         let text = reader.text(path)?;
@@ -50,7 +50,7 @@ impl<'a> SshConfigReader<'a> {
                 SshConfigItem::Include { conditions, patterns } => {
                     let files: Vec<PathBuf> = patterns.iter().flat_map(|pattern| self.matching(pattern)).collect();
                     for file in files {
-                        // As with ssh(1), a file that is not there or not for us has nothing to say.
+                        // Like ssh(1), ignore a missing or unreadable file.
                         match self.text(&file) {
                             Ok(text) => self.add(&file, &text, &conditions, depth + 1)?,
                             Err(SshConfigError::Read { source, .. }) if is_absent(&source) => {}
@@ -63,7 +63,7 @@ impl<'a> SshConfigReader<'a> {
         Ok(())
     }
 
-    /// The files that an `Include` names, in the order of their names. A path that begins at no root begins in `~/.ssh`.
+    /// Returns the files that an `Include` matches, sorted by name. Relative paths start in `~/.ssh`.
     fn matching(&self, pattern: &str) -> Vec<PathBuf> {
         let whole = match (pattern.strip_prefix("~/"), self.home) {
             (Some(rest), Some(home)) => home.join(rest),
@@ -86,7 +86,7 @@ impl<'a> SshConfigReader<'a> {
     }
 }
 
-/// Entries of a directory whose names match, sorted. A name that begins with a dot is matched by a pattern that does.
+/// Returns the matching entries of a directory, sorted. A name with a leading dot matches only a pattern with a leading dot.
 fn entries(folder: &Path, pattern: &str) -> Vec<PathBuf> {
     let Ok(read) = std::fs::read_dir(folder) else { return Vec::new() };
     let matches = |name: &str| pattern.starts_with('.') == name.starts_with('.') && glob_matches(pattern, name);

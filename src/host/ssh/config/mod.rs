@@ -1,8 +1,7 @@
-//! What `~/.ssh/config` says about hosts: the address behind a name, port, user, keys, jump hosts. Source of the format and
-//! of its rules: ssh_config(5).
+//! Host settings from `~/.ssh/config`: address, port, user, keys and jump hosts. The format and rules follow ssh_config(5).
 //!
-//! Read are `Host` with its patterns, `Include`, and `Match all`; blocks under any other `Match` count for no host. Of a
-//! setting the first value counts, and of `IdentityFile` all do.
+//! Supports `Host` with patterns, `Include` and `Match all`. Any other `Match` block matches no host. The first value of a setting wins,
+//! except that all `IdentityFile` values are used.
 
 mod lines;
 mod load;
@@ -16,10 +15,10 @@ pub(super) use tokens::{Tokens, expand};
 
 use super::glob::glob_matches;
 
-/// Keys of one host that are kept: a server ends the connection after fewer failures.
+/// Maximum number of keys per host. Servers disconnect after fewer failures.
 const MOST_KEYS: usize = 8;
 
-/// A file of the user's, read; empty where there is none.
+/// The user's parsed SSH configuration; empty if there is no file.
 #[derive(Clone, Debug, Default)]
 pub struct SshConfig {
     blocks: Vec<SshConfigBlock>,
@@ -34,18 +33,18 @@ pub enum SshConfigError {
     Line { path: PathBuf, line: usize, reason: String },
 }
 
-/// What a host is called, for the patterns of `Host` lines.
+/// The names of a host to match against `Host` patterns.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct HostNames<'a> {
-    /// What one would write behind `ssh`.
+    /// The destination that a user would pass to `ssh`.
     pub address: &'a str,
     /// A second name.
     pub name: Option<&'a str>,
-    /// Whether the second name may lead to another address too.
+    /// Whether a match on the second name may also change the address.
     pub address_open: bool,
 }
 
-/// What a file says about one host, before tokens such as `%h` are replaced.
+/// The settings for one host, before tokens such as `%h` are expanded.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct SshHostSettings {
     pub host_name: Option<String>,
@@ -56,12 +55,12 @@ pub(super) struct SshHostSettings {
 }
 
 impl SshConfig {
-    /// Reads a file that must be there. `home` is what `~` stands for.
+    /// Reads a file that must exist. `home` is the value of `~`.
     pub fn read(path: &Path, home: Option<&Path>) -> Result<Self, SshConfigError> {
         load::SshConfigReader::read(path, home)
     }
 
-    /// Reads `.ssh/config` in this home; where there is none, it says nothing.
+    /// Reads `.ssh/config` in this home directory. A missing file gives an empty configuration.
     pub fn of_home(home: &Path) -> Result<Self, SshConfigError> {
         match Self::read(&home.join(".ssh/config"), Some(home)) {
             Err(SshConfigError::Read { source, .. }) if source.kind() == std::io::ErrorKind::NotFound => {
@@ -71,7 +70,7 @@ impl SshConfig {
         }
     }
 
-    /// What the file says about a host.
+    /// Returns the settings for a host.
     pub(super) fn settings(&self, called: HostNames<'_>) -> SshHostSettings {
         let mut settings = SshHostSettings::default();
         for block in &self.blocks {
@@ -107,11 +106,11 @@ impl SshConfig {
     }
 }
 
-/// How a block has come to speak of a host.
+/// How a block matches a host.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Reach {
     None,
-    /// It names the host's second name only.
+    /// Matches only the host's second name.
     Name,
     Address,
 }

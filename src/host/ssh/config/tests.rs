@@ -1,6 +1,6 @@
 use super::*;
 
-/// A home with these files in its `.ssh`.
+/// Creates a home directory with these files in `.ssh`.
 fn home(files: &[(&str, &str)]) -> tempfile::TempDir {
     let home = tempfile::tempdir().unwrap();
     for (name, text) in files {

@@ -1,21 +1,21 @@
-//! What stands for `%h` and the like. Source: ssh_config(5), TOKENS.
+//! Expands tokens such as `%h`. Source: ssh_config(5), TOKENS.
 
-/// The values; those that are not known where a text is expanded are `None`.
+/// The token values; `None` for those that are unknown at the point of expansion.
 #[derive(Clone, Copy, Debug, Default)]
 pub(in crate::host::ssh) struct Tokens<'a> {
-    /// `%d`: home of the user who runs kk.
+    /// `%d`: the home directory of the local user.
     pub home: Option<&'a str>,
-    /// `%h`: the address that is connected to.
+    /// `%h`: the address to connect to.
     pub host: Option<&'a str>,
-    /// `%n`: what the host was called.
+    /// `%n`: the original host name.
     pub name: Option<&'a str>,
-    /// `%r`: who logs in there.
+    /// `%r`: the remote user.
     pub remote_user: Option<&'a str>,
-    /// `%u`: who runs kk.
+    /// `%u`: the local user.
     pub local_user: Option<&'a str>,
 }
 
-/// The text with its tokens replaced, and a leading `~/`; `None` where one of them has no value.
+/// Expands the tokens and a leading `~/`. Returns `None` if one of them has no value.
 pub(in crate::host::ssh) fn expand(text: &str, tokens: Tokens<'_>) -> Option<String> {
     let mut out = String::new();
     let mut rest = text;

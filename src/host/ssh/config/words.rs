@@ -4,7 +4,7 @@
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct OpenQuote;
 
-/// The keyword of a line in small letters, and what stands behind it; `None` for empty lines and comments.
+/// Splits a line into its lowercased keyword and the rest. Returns `None` for empty lines and comments.
 pub(super) fn keyword(line: &str) -> Option<(String, &str)> {
     let line = line.trim();
     if line.is_empty() || line.starts_with('#') {
@@ -12,13 +12,13 @@ pub(super) fn keyword(line: &str) -> Option<(String, &str)> {
     }
     let end = line.find(|char: char| char.is_whitespace() || char == '=' || char == '"').unwrap_or(line.len());
     let (keyword, rest) = line.split_at(end);
-    // Blanks, or blanks with one `=` among them, stand between.
+    // The separator is whitespace with at most one `=`.
     let rest = rest.trim_start();
     let rest = rest.strip_prefix('=').unwrap_or(rest);
     Some((keyword.to_ascii_lowercase(), rest.trim_start()))
 }
 
-/// The arguments of a line: words, with quotes around those that hold blanks. A `#` that begins a word ends the line.
+/// Splits the arguments of a line into words, which may be quoted to contain spaces. A `#` at the start of a word begins a comment.
 pub(super) fn arguments(text: &str) -> Result<Vec<String>, OpenQuote> {
     let mut words = Vec::new();
     let mut chars = text.chars().peekable();

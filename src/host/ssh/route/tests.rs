@@ -88,7 +88,7 @@ fn a_jump_host_may_be_a_host_of_the_cluster() {
 fn a_jump_host_is_not_behind_itself() {
     let all = "Host *\n ProxyJump b\nHost b\n HostName 192.0.2.1\n";
     assert_eq!(way(&[host("n", "10.0.0.1")], all), "b=ann@192.0.2.1:22");
-    // The jump host as a host of the cluster.
+    // The jump host is also a cluster host.
     assert_eq!(way(&[host("edge", "192.0.2.1")], all), "");
     let two = "Host *\n ProxyJump a,b\n";
     assert_eq!(way(&[host("n", "10.0.0.1")], two), "a=ann@a:22 b=ann@b:22");
