@@ -1,4 +1,4 @@
-//! What a registry holds, as it tells those who may see all of it (distribution specification, "Content discovery").
+//! Lists the contents of a registry, given full read access (distribution specification, "Content discovery").
 
 use reqwest::Method;
 use reqwest::header::LINK;
@@ -13,19 +13,19 @@ use super::transport::Call;
 use crate::digest::Digest;
 use crate::printable;
 
-/// More than a page of a thousand names.
+/// Enough for a page of a thousand names.
 const LARGEST_PAGE: u64 = 4 << 20;
 
-/// More pages than any registry here has: a link that leads in a circle ends there.
+/// Stops a cycle of pagination links. No registry used here has this many pages.
 const MOST_PAGES: usize = 1000;
 
-/// A tag of a repository and what it leads to.
+/// A tag of a repository and the image it points to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HeldTag {
     pub tag: String,
-    /// Of the index or manifest.
+    /// The digest of the index or manifest.
     pub digest: Digest,
-    /// The manifests that an index names.
+    /// The manifests listed in the index.
     pub manifests: Vec<Digest>,
 }
 
@@ -49,7 +49,7 @@ impl RegistryClient {
         Ok(pages.into_iter().filter_map(|page| page.repositories).flatten().collect())
     }
 
-    /// The tags of a repository; none where the registry does not have it.
+    /// Returns the tags of a repository; empty if the repository does not exist.
     pub async fn tags(&self, repository: &str) -> Result<Vec<String>, RegistryError> {
         let path = format!("{repository}/tags/list?n=1000");
         match self.pages::<Tags>(&path, repository, "listing tags", &TokenScope::pull(repository)).await {
@@ -59,7 +59,7 @@ impl RegistryClient {
         }
     }
 
-    /// What these tags lead to. One that has gone meanwhile is left out.
+    /// Resolves the tags of a repository. Skips tags that were deleted in the meantime.
     pub async fn held(&self, repository: &str) -> Result<Vec<HeldTag>, RegistryError> {
         let mut held = Vec::new();
         for tag in self.tags(repository).await? {
@@ -72,7 +72,7 @@ impl RegistryClient {
                 Ok(DocumentContent::Index(index)) => {
                     index.entries.iter().map(|entry| entry.descriptor.digest).collect()
                 }
-                // What is no image, such as a chart, names no manifests.
+                // Other artifacts, such as charts, list no manifests.
                 _ => Vec::new(),
             };
             held.push(HeldTag { tag, digest: document.digest, manifests });
@@ -80,7 +80,7 @@ impl RegistryClient {
         Ok(held)
     }
 
-    /// All pages of a list; the header `Link` of each leads to the next one (RFC 8288).
+    /// Fetches all pages of a list by following the `Link` header (RFC 8288).
     pub(super) async fn pages<T: serde::de::DeserializeOwned>(
         &self,
         first: &str,
@@ -94,7 +94,7 @@ impl RegistryClient {
         let mut pages = Vec::new();
         while pages.len() < MOST_PAGES {
             let call = Call::new(Method::GET, url.clone(), subject.clone());
-            // Harbor lists its repositories for the administrator's password, and for no token.
+            // Harbor lists its repositories only with the administrator's password, not with a token.
             let response = match repository.is_empty() && self.inner.auth.has_credentials() {
                 true => self.call_with_password(&call, &[]).await?,
                 false => self.call(&call, scope).await?,

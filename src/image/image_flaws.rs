@@ -1,5 +1,4 @@
-//! What a registry lacks of the images that it is to hold: every manifest and every blob is asked for, as a node that pulls
-//! does.
+//! Finds missing or damaged parts of images in a registry by requesting every manifest and blob, as a pull does.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, PoisonError};
@@ -20,45 +19,45 @@ use super::pull::{fetch_blob, fetch_manifest, head_manifest};
 use super::push::ImagePush;
 use super::transport::Call;
 
-/// A part of an image that a node does not get as it is to be.
+/// A part of an image that a node cannot pull correctly.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Flaw {
-    /// Of the index, the manifest, the configuration or the layer. Where the image's name leads nowhere, the image's own digest
-    /// is named, whatever the registry had under that name: some have only the carried part of an index.
+    /// The digest of the index, manifest, configuration or layer. If the image's name does not resolve, this is the image's own digest,
+    /// even in registries that store a reduced index under that name.
     pub digest: Digest,
     pub kind: FlawKind,
 }
 
-/// What is wrong with it.
+/// What is wrong with the part.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum FlawKind {
     /// The registry does not have it.
     Missing,
-    /// Its bytes are others than they were.
+    /// The content has changed.
     Damaged,
-    /// The name leads to another image.
+    /// The name points to another image.
     Replaced,
 }
 
-/// What asking for the bytes of a blob has shown: most layers are in several images, and a registry keeps each once.
+/// Cached results of blob checks. Most layers are shared between images, and a registry stores each once.
 type CheckedBlobs = Mutex<BTreeMap<Digest, Option<FlawKind>>>;
 
-/// How images are looked at.
+/// Options for checking images.
 #[derive(Clone, Copy)]
 pub struct FlawSearch<'a> {
     pub client: &'a RegistryClient,
-    /// How large a blob is to be, in bytes; `None` where nobody knows.
+    /// Returns the expected size of a blob in bytes, if known.
     pub size: &'a (dyn Fn(&Digest) -> Option<u64> + Send + Sync),
-    /// Read every byte and compare digests. Else a part counts as whole when it is there and has its size.
+    /// Read every byte and compare digests. Otherwise only existence and size are checked.
     pub read: bool,
-    /// Images at once.
+    /// The number of images checked in parallel.
     pub concurrency: usize,
 }
 
 impl FlawSearch<'_> {
-    /// The flaws of each image, in the order of the images.
+    /// Returns the flaws of each image, in input order.
     pub async fn flaws(&self, wanted: &[ImagePush<'_>]) -> Result<Vec<Vec<Flaw>>, RegistryError> {
         let known = CheckedBlobs::default();
         let looks: Vec<_> = wanted.iter().map(|wanted| self.of_image(wanted, &known)).collect();
@@ -73,7 +72,7 @@ impl FlawSearch<'_> {
         add(image.digest, of_name);
         let mut seen = BTreeSet::from([image.digest]);
         for (manifest, blobs) in image.parts() {
-            // A registry that got the carried platforms alone got no indexes within the index.
+            // A reduced index, which has only the bundled platforms, contains no nested indexes.
             if seen.insert(*manifest) && !(reduced && blobs.is_empty()) {
                 add(*manifest, self.of_manifest(repository, manifest).await?);
             }
@@ -86,8 +85,8 @@ impl FlawSearch<'_> {
         Ok(flaws)
     }
 
-    /// The tag leads to the image, or to an index of the carried platforms alone, which some registries insist on: says too
-    /// whether it is that.
+    /// Checks that the tag points to the image, or to the reduced index (bundled platforms only) that some registries require. The flag is
+    /// true for a reduced index.
     async fn of_name(&self, wanted: &ImagePush<'_>) -> Result<(Option<FlawKind>, bool), RegistryError> {
         let (repository, target) = (wanted.repository.as_str(), wanted.target());
         let Some(found) = head_manifest(self.client, repository, &target, &TokenScope::pull(repository)).await? else {
@@ -132,7 +131,7 @@ impl FlawSearch<'_> {
             Err(error) => return flaw_of(error).map(Some),
         };
         let Some(size) = (self.size)(digest) else { return Ok(None) };
-        // A registry that leads to a store elsewhere says nothing of the size.
+        // A redirect to external storage does not report the blob's size.
         let told = found.headers().get(CONTENT_LENGTH).filter(|_| found.status().is_success());
         let told = told.and_then(|value| value.to_str().ok()?.parse::<u64>().ok());
         if told.is_some_and(|told| told != size) {
@@ -151,8 +150,8 @@ impl FlawSearch<'_> {
         Ok(found)
     }
 
-    /// Whether the first byte of a blob comes. Registries with a cache, as Harbor's, go on answering for blobs that their storage has
-    /// lost, and then give a body that ends at once.
+    /// Whether the first byte of a blob can be read. Registries with a cache, such as Harbor, still report blobs that their storage has
+    /// lost, and then return an empty body.
     async fn begins(&self, repository: &str, digest: &Digest) -> Result<bool, RegistryError> {
         let transport = self.client.transport();
         let subject = self.client.subject(repository, format!("reading blob {digest}"));
@@ -182,7 +181,7 @@ impl FlawSearch<'_> {
     }
 }
 
-/// What an answer says of the part that was asked for; an error where it says something of the registry.
+/// Converts an error about the requested part into a flaw. Errors about the registry itself are passed on.
 fn flaw_of(error: RegistryError) -> Result<FlawKind, RegistryError> {
     match error {
         RegistryError::NotFound { .. } => Ok(FlawKind::Missing),
@@ -191,12 +190,12 @@ fn flaw_of(error: RegistryError) -> Result<FlawKind, RegistryError> {
     }
 }
 
-/// Whether this stands for an image of which the registry was given only the carried platforms; see [`super::parts`].
+/// Whether this is the reduced form of the image, with only the bundled platforms; see [`super::parts`].
 fn stands_in(content: &DocumentContent, digest: Digest, image: &Image) -> bool {
     match content {
         DocumentContent::Image(_) => matches!(image.platforms.as_slice(), [only] if only.manifest == digest),
         DocumentContent::Index(index) => {
-            // Indexes within an index have been resolved into it.
+            // Nested indexes are flattened into the reduced index.
             let mut manifests = image.parts().filter(|(_, blobs)| !blobs.is_empty()).map(|(manifest, _)| manifest);
             manifests.all(|manifest| index.entries.iter().any(|entry| entry.descriptor.digest == *manifest))
         }

@@ -1,19 +1,18 @@
-//! How much is under way to a registry at a time: what was sent of a blob has to be sent again when `kk` is killed, since
-//! registries forget uploads that broke off. A blob is let in when it is likely to fit; its pieces are held back where it turns out
-//! that it does not.
+//! Limits the bytes in flight to a registry. Registries discard interrupted uploads, so these bytes must be sent again if `kk` is killed. A
+//! blob is admitted if it is likely to fit; if it turns out not to, its chunks are delayed.
 //!
-//! A blob that was sent whole no longer counts: the registry completes it without `kk`. That takes it as long as its disk needs, and
-//! meanwhile the next blob is on its way.
+//! A fully sent blob no longer counts, because the registry completes it without `kk`. The next blob is uploaded while the registry writes
+//! to disk.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use tokio::sync::Notify;
 
-/// Bytes of blobs that are sent at a time, or one larger blob.
+/// The limit on bytes in flight. A single larger blob may exceed it.
 const ROOM: u64 = 60 << 20;
 
-/// Lets blobs pass as long as what is under way stays within bounds.
+/// Admits blobs while the bytes in flight stay within the limit.
 #[derive(Default)]
 pub(super) struct InFlightLimit {
     state: Mutex<InFlightState>,
@@ -23,7 +22,7 @@ pub(super) struct InFlightLimit {
 #[derive(Default)]
 struct InFlightState {
     entered: u64,
-    /// By the number with which they came in: the first one is the oldest.
+    /// Keyed by admission number, oldest first.
     under_way: BTreeMap<u64, BlobInFlight>,
 }
 
@@ -33,19 +32,19 @@ struct BlobInFlight {
 }
 
 impl InFlightState {
-    /// Blobs of which more is to come, the oldest first.
+    /// Returns the blobs that are not fully sent, oldest first.
     fn unfinished(&self) -> impl Iterator<Item = (u64, &BlobInFlight)> {
         self.under_way.iter().filter(|(_, blob)| blob.sent < blob.size).map(|(number, blob)| (*number, blob))
     }
 
-    /// A blob may begin before the one ahead of it is done, if no more of it can be sent until then than there is room for.
+    /// A blob may start before the previous one finishes if the bytes it can send until then fit the limit.
     fn has_room_for(&self, size: u64) -> bool {
         let all: u64 = self.unfinished().map(|(_, blob)| blob.size).sum();
         let rest = self.unfinished().map(|(_, blob)| blob.size - blob.sent).max().unwrap_or(0);
         all == 0 || all.saturating_add(size.min(rest)) <= ROOM
     }
 
-    /// Whether a blob may be sent up to this many bytes. The oldest one always may, so its whole size is taken as sent.
+    /// Whether a blob may be sent up to this offset. The oldest blob always may, so its full size counts as sent.
     fn may_send(&self, number: u64, upto: u64) -> bool {
         let oldest = self.unfinished().next().map(|(number, _)| number);
         let others = self.unfinished().filter(|(other, _)| *other != number);
@@ -54,7 +53,7 @@ impl InFlightState {
     }
 }
 
-/// The right to send one blob, until it is dropped.
+/// Permission to send one blob; released on drop.
 pub(super) struct SendPermit {
     room: Arc<InFlightLimit>,
     number: u64,
@@ -77,11 +76,11 @@ impl InFlightLimit {
         .await
     }
 
-    /// Tries again after every change, until there is an answer.
+    /// Calls `attempt` after every state change until it returns a value.
     async fn when<T>(&self, mut attempt: impl FnMut(&mut InFlightState) -> Option<T>) -> T {
         loop {
             let mut changed = std::pin::pin!(self.changed.notified());
-            // What changes from here on is not missed.
+            // Register first, so that no later change is missed.
             changed.as_mut().enable();
             if let Some(answer) = attempt(&mut self.state()) {
                 return answer;
@@ -92,7 +91,7 @@ impl InFlightLimit {
 }
 
 impl SendPermit {
-    /// Waits until the blob may be sent up to this many bytes, and takes them as sent.
+    /// Waits until the blob may be sent up to this offset, and counts those bytes as sent.
     pub async fn send(&self, upto: u64) {
         self.room
             .when(|state| {

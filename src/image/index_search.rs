@@ -1,4 +1,4 @@
-//! The manifests behind an index: those that it names, and those of the indexes that it names.
+//! Finds all manifests of an index, including those of nested indexes.
 
 use futures::stream::{self, StreamExt, TryStreamExt};
 
@@ -10,16 +10,16 @@ use super::manifest::{
 use super::pull::{fetch_manifest, fetch_whole};
 use crate::oci::Platform;
 
-/// Indexes are in indexes so many deep at most.
+/// The maximum nesting depth of indexes.
 const DEEPEST: usize = 4;
 
-/// So many manifests of one image are read at most.
+/// The maximum number of manifests read per image.
 const MOST: usize = 1024;
 
-/// All documents of one image have fewer bytes.
+/// The limit on the total size of one image's documents, in bytes.
 const LARGEST_SUM: u64 = 8 * LARGEST_DOCUMENT;
 
-/// Documents at once.
+/// The number of documents fetched in parallel.
 const AT_ONCE: usize = 8;
 
 /// Reads documents of one image.
@@ -31,14 +31,14 @@ pub(super) struct IndexSearch<'a> {
     pub image: &'a str,
 }
 
-/// A manifest that an index leads to.
+/// A manifest reachable from an index.
 pub(super) struct Leaf {
     descriptor: Descriptor,
-    /// As the index says, or the configuration where it says nothing; `None` for artifacts.
+    /// From the index, or else from the image configuration; `None` for artifacts.
     pub platform: Option<Platform>,
-    /// Where it had to be read to know that.
+    /// The manifest, if it had to be read to find the platform.
     read: Option<(RawDocument, ImageManifest)>,
-    /// Position of the index within the index that names it.
+    /// The position of the nested index that lists this manifest.
     pub parent: Option<usize>,
 }
 
@@ -48,11 +48,11 @@ impl Leaf {
     }
 }
 
-/// An index that an index names.
+/// An index listed in another index.
 pub(super) struct Nested {
     pub document: RawDocument,
     pub media_type: String,
-    /// Position of the one that names it; `None` where that is the image's own.
+    /// The position of the parent index; `None` if the parent is the image's top-level index.
     pub parent: Option<usize>,
 }
 
@@ -66,7 +66,7 @@ impl IndexSearch<'_> {
         RegistryError::Manifest { image: self.image.to_owned(), source }
     }
 
-    /// What an image runs on, as its configuration says; `None` for artifacts.
+    /// Returns the platform from the image configuration; `None` for artifacts.
     pub async fn platform(&self, content: &ImageManifest) -> Result<Option<Platform>, RegistryError> {
         if !content.has_platform() {
             return Ok(None);
@@ -75,7 +75,7 @@ impl IndexSearch<'_> {
         manifest::read_platform(&config).map_err(|source| self.wrong(source))
     }
 
-    /// All manifests behind an index. With `every`, one of an unknown type is an error; else it is passed over.
+    /// Returns all manifests reachable from an index. An unknown media type is an error with `every`, and skipped otherwise.
     pub async fn leaves(&self, index: &Index, every: bool) -> Result<(Vec<Leaf>, Vec<Nested>), RegistryError> {
         let (mut leaves, mut nested) = (Vec::new(), Vec::<Nested>::new());
         let mut level: Vec<(Option<usize>, IndexEntry)> =
@@ -107,7 +107,7 @@ impl IndexSearch<'_> {
         Err(self.wrong(DocumentError::Depth { depth: DEEPEST }))
     }
 
-    /// Reads an entry as far as it must be read to know what it is.
+    /// Reads only as much of an entry as is needed to classify it.
     async fn look(&self, parent: Option<usize>, entry: &IndexEntry) -> Result<LeafOrIndex, RegistryError> {
         if entry.platform.is_some() {
             return Ok(LeafOrIndex::Leaf(Box::new(Leaf::unread(entry, parent))));
@@ -124,7 +124,7 @@ impl IndexSearch<'_> {
         }
     }
 
-    /// The documents of these, in order.
+    /// Fetches the documents of these entries, in order.
     pub async fn read_all(
         &self,
         leaves: Vec<Leaf>,
@@ -149,7 +149,7 @@ impl IndexSearch<'_> {
         }
     }
 
-    /// A document that an index names, held to what it says of it.
+    /// Fetches a document listed in an index and verifies it against its descriptor.
     async fn document(&self, descriptor: &Descriptor) -> Result<(RawDocument, DocumentContent), RegistryError> {
         let digest = &descriptor.digest;
         let document = fetch_manifest(self.client, self.repository, &digest.to_string(), Some(digest)).await?;

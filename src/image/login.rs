@@ -1,4 +1,4 @@
-//! How a client comes to be let in: asks the registry what it wants, and gets a token where it wants one.
+//! Registry authentication: discovers the scheme, and fetches a token if one is required.
 
 use reqwest::header::{ACCEPT, HeaderValue};
 use reqwest::{Method, Response, Url};
@@ -14,7 +14,7 @@ use super::transport::{Call, CallBody, challenges};
 const LARGEST_TOKEN: u64 = 1 << 20;
 
 impl RegistryClient {
-    /// What to send with a call; logs in where that is needed.
+    /// Returns the authorization for a call, logging in if needed.
     pub(super) async fn authorization(
         &self,
         call: &Call<'_>,
@@ -58,8 +58,8 @@ impl RegistryClient {
         RegistryError::Unauthorized { subject, credentials: true, said }
     }
 
-    /// Asks the registry how it wants to be logged in to (distribution specification, "Determining Support"), and
-    /// tries a password there and then, so that a wrong one is sent once and not with every call.
+    /// Discovers the authentication scheme (distribution specification, "Determining Support"). Tries the password immediately, so that a
+    /// wrong one is sent once and not with every call.
     async fn discover(&self) -> Result<Scheme, RegistryError> {
         let auth = &self.inner.auth;
         let subject = self.subject("", "asking how to log in");
@@ -70,7 +70,7 @@ impl RegistryClient {
                 subject: Box::new(subject.clone()),
                 reason: "it requires an unsupported authentication scheme (Basic and Bearer are supported)".into(),
             })?,
-            // Some registries have nothing at this address; the call itself will tell.
+            // Some registries do not serve this endpoint; the actual call will show whether a login is needed.
             _ => Scheme::Open,
         };
         if let (Scheme::Basic, Some(value)) = (&scheme, auth.basic()) {
@@ -85,7 +85,7 @@ impl RegistryClient {
         Ok(scheme)
     }
 
-    /// Sends until an answer comes that is worth reading; used for the login itself.
+    /// Sends a login request, retrying on transient failures.
     async fn patiently(&self, call: &Call<'_>, value: Option<&HeaderValue>) -> Result<Response, RegistryError> {
         let mut attempt = 1;
         loop {
@@ -135,7 +135,7 @@ impl RegistryClient {
         }
         let response = self.patiently(&call, basic.as_ref()).await?;
         if response.status().as_u16() >= 300 {
-            // RFC 6749, 5.2: a token that is not valid any more is answered with 400.
+            // RFC 6749, 5.2: an expired or revoked token results in 400.
             if response.status().as_u16() == 401 && basic.is_some() || identity.is_some() {
                 auth.refuse();
             }
@@ -149,7 +149,8 @@ impl RegistryClient {
     }
 }
 
-/// The form that gets a token for an identity token (distribution project, "Docker Registry v2 authentication using OAuth2").
+/// Builds the form that exchanges an identity token for an access token (distribution project, "Docker Registry v2 authentication using
+/// OAuth2").
 fn refreshing(realm: &Url, service: Option<&str>, scope: &TokenScope, token: &SecretString) -> SecretString {
     let mut form = realm.clone();
     form.set_query(None);

@@ -1,7 +1,7 @@
-//! Image indexes and manifests, read from bytes that are kept as they are.
+//! Parses image indexes and manifests, keeping the original bytes.
 //!
-//! An image is known by the digest of these very bytes, so nothing here is ever written back. Formats: image
-//! specification, image-index.md and manifest.md, and Docker's manifest list and schema 2, which have the same shape.
+//! An image is identified by the digest of those bytes, so nothing is ever serialized again. Formats: image specification, image-index.md
+//! and manifest.md, and Docker's manifest list and schema 2, which have the same structure.
 
 use bytes::Bytes;
 use oci_distribution::manifest as oci;
@@ -14,23 +14,23 @@ use crate::printable;
 /// The largest index, manifest or configuration that is read. Registries cap manifests at 4 MiB.
 pub const LARGEST_DOCUMENT: u64 = 8 << 20;
 
-/// More entries or layers than any image has.
+/// The limit on entries or layers, above that of any real image.
 const MOST_ENTRIES: usize = 4096;
 
-/// More bytes than the blobs of any image have.
+/// The limit on the total size of an image's blobs, above that of any real image.
 const LARGEST_IMAGE: u64 = 1 << 40;
 
 /// The longest media type (RFC 6838, section 4.2: twice 127 characters and a slash).
 const LONGEST_MEDIA_TYPE: usize = 255;
 
-/// Media types of a configuration that says on which platform an image runs; the last one is that of images older than 2016.
+/// Media types of configurations that specify a platform. Images older than 2016 use the last one.
 const CONFIGURATIONS: [&str; 3] =
     [oci::IMAGE_CONFIG_MEDIA_TYPE, oci::IMAGE_DOCKER_CONFIG_MEDIA_TYPE, "application/octet-stream"];
 
-/// That of an artifact which has none (image specification, manifest.md, "Guidance for an Empty Descriptor").
+/// The media type of an empty artifact configuration (image specification, manifest.md, "Guidance for an Empty Descriptor").
 const EMPTY: &str = "application/vnd.oci.empty.v1+json";
 
-/// The media types that are asked for, indexes first.
+/// The media types to request, indexes first.
 pub const ACCEPTED: [&str; 4] = [
     oci::OCI_IMAGE_INDEX_MEDIA_TYPE,
     oci::IMAGE_MANIFEST_LIST_MEDIA_TYPE,
@@ -73,7 +73,7 @@ pub enum DocumentError {
 }
 
 impl From<serde_json::Error> for DocumentError {
-    /// The reader's words repeat what it found, however long that is.
+    /// Parser errors quote their input, which can be of any length.
     fn from(error: serde_json::Error) -> Self {
         Self::Shape(printable::value(&error.to_string()))
     }
@@ -88,7 +88,7 @@ pub struct Descriptor {
     pub media_type: String,
 }
 
-/// A document in its own bytes.
+/// A document with its original bytes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RawDocument {
     pub digest: Digest,
@@ -96,7 +96,7 @@ pub struct RawDocument {
     pub bytes: Bytes,
 }
 
-/// What a document says.
+/// The parsed content of a document.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DocumentContent {
     Index(Index),
@@ -115,27 +115,27 @@ pub struct Index {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct IndexEntry {
     pub descriptor: Descriptor,
-    /// `None` where the index names none, and for what is not an image manifest.
+    /// `None` if the index specifies none, or if the entry is not an image manifest.
     pub platform: Option<Platform>,
 }
 
 impl IndexEntry {
-    /// Whether it is a manifest or an index that can be read.
+    /// Whether the entry is a manifest or index of a supported media type.
     pub fn is_known(&self) -> bool {
         is_index(&self.descriptor.media_type) || is_image(&self.descriptor.media_type)
     }
 }
 
-/// The manifest of one platform, or of an artifact that is no image.
+/// The manifest of one platform, or of a non-image artifact.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ImageManifest {
     pub media_type: String,
-    /// What an artifact says that it is; empty where it leaves that to its configuration.
+    /// The declared artifact type; empty if the configuration's media type defines it.
     pub artifact_type: String,
     pub config: Descriptor,
-    /// From the bottom up.
+    /// Base layer first.
     pub layers: Vec<Descriptor>,
-    /// Layers that the registry need not have, each with the URL that it is published at.
+    /// Layers that need not be in the registry, each with its download URL.
     pub foreign: Vec<(Digest, String)>,
 }
 
@@ -145,12 +145,12 @@ impl ImageManifest {
         std::iter::once(&self.config).chain(&self.layers)
     }
 
-    /// Whether its configuration may say on which platform it runs.
+    /// Whether the configuration may specify a platform.
     pub fn has_platform(&self) -> bool {
         CONFIGURATIONS.contains(&self.config.media_type.as_str())
     }
 
-    /// What an artifact is, as a media type: its own word, else that of its configuration, else that of its content.
+    /// Returns the artifact's type: the declared type, else the media type of its configuration, else that of its content.
     pub fn kind(&self) -> &str {
         let config = Some(self.config.media_type.as_str()).filter(|one| *one != EMPTY && !self.has_platform());
         let content = self.layers.first().map(|layer| layer.media_type.as_str());
@@ -168,7 +168,7 @@ fn is_image(media_type: &str) -> bool {
     matches!(media_type, oci::OCI_IMAGE_MEDIA_TYPE | oci::IMAGE_MANIFEST_MEDIA_TYPE)
 }
 
-/// The few fields by which the kind of a document is told.
+/// The fields that identify the kind of a document.
 #[derive(serde::Deserialize)]
 #[serde(rename_all = "camelCase")]
 struct DocumentHead {
@@ -177,9 +177,9 @@ struct DocumentHead {
     manifests: Option<serde::de::IgnoredAny>,
 }
 
-/// Reads a document. `announced` is the media type by which it came, without parameters; empty where none was given.
+/// Parses a document. `announced` is the media type it was served with, without parameters; empty if there was none.
 ///
-/// Nesting is bounded by the JSON reader (128 levels), size and counts here.
+/// The JSON parser limits nesting (128 levels); this function limits size and counts.
 pub fn read(bytes: &[u8], announced: &str) -> Result<DocumentContent, DocumentError> {
     if bytes.len() as u64 > LARGEST_DOCUMENT {
         return Err(DocumentError::TooLarge);
@@ -190,7 +190,7 @@ pub fn read(bytes: &[u8], announced: &str) -> Result<DocumentContent, DocumentEr
     }
     let known = |media_type: &&str| is_index(media_type) || is_image(media_type);
     let own = head.media_type.as_deref().unwrap_or_default();
-    // A document that could be taken for either kind is how one digest is made to mean two images.
+    // A document that parses as either kind would let one digest refer to two images.
     if !own.is_empty() && known(&announced) && own != announced {
         return Err(DocumentError::Contradiction { announced: announced.into(), own: printable::value(own) });
     }
@@ -220,7 +220,7 @@ fn read_index(index: oci::OciImageIndex, media_type: &str) -> Result<Index, Docu
             arch: platform.architecture.to_string(),
             variant: platform.variant.unwrap_or_default(),
         });
-        // Some tools write an empty platform for what has none.
+        // Some tools write an empty platform instead of omitting it.
         let platform = platform.filter(|platform| !platform.is_empty());
         if let Some(platform) = platform.as_ref().filter(|platform| !platform.is_plain()) {
             return Err(DocumentError::Platform { position, platform: printable::value(&platform.to_string()) });
@@ -267,13 +267,13 @@ fn descriptor(position: usize, digest: &str, size: i64, media_type: String) -> R
     Ok(Descriptor { digest, size, media_type })
 }
 
-/// Whether a text can be a media type, whatever it is one of.
+/// Whether a string is plausible as a media type.
 fn is_media_type(text: &str) -> bool {
     (1..=LONGEST_MEDIA_TYPE).contains(&text.len()) && text.bytes().all(|byte| matches!(byte, b' '..=b'~'))
 }
 
-/// The platform that an image's configuration names (image specification, config.md), for images without an index and for
-/// entries of one that name none. `None` where it names none either: signatures have such configurations.
+/// Returns the platform from an image configuration (image specification, config.md), for images without an index and for index entries
+/// without a platform. `None` if the configuration has none either, as with signatures.
 pub fn read_platform(config: &[u8]) -> Result<Option<Platform>, DocumentError> {
     #[derive(Default, serde::Deserialize)]
     #[serde(default)]

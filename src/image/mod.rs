@@ -1,7 +1,8 @@
-//! OCI images: references, pull, push, serve. Speaks the distribution specification to any registry.
+//! OCI images: references, pull, push, serve. Works with any registry that follows the distribution specification.
 //!
-//! [`client::RegistryClient`] is one registry with one login; [`pull`] reads from it, [`push`] writes to it. [`serve`] is a registry
-//! itself, a read-only one. [`docker`] is how Docker pulls from a private one. [`harbor`] speaks the API that only Harbor has.
+//! [`client::RegistryClient`] is a client for one registry with one set of credentials; [`pull`] reads from it, [`push`] writes to it.
+//! [`serve`] is a read-only registry. [`docker`] configures Docker to pull from a private registry. [`harbor`] is a client for Harbor's own
+//! API.
 
 pub(crate) mod attached;
 mod auth;

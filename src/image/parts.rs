@@ -1,4 +1,4 @@
-//! The documents of an image that is to be pushed, read from where they are on this side.
+//! Reads the documents of an image to be pushed from the local source.
 
 use std::io::{self, Read};
 
@@ -10,9 +10,9 @@ use crate::oci::Image;
 use super::error::RegistryError;
 use super::manifest::{self, Descriptor, DocumentContent, IndexEntry, LARGEST_DOCUMENT};
 
-/// Where the blobs of images are on this side.
+/// A local source of image blobs.
 pub trait ImageSource: Send + Sync {
-    /// Opens an index, manifest, config or layer for reading, from its first byte on.
+    /// Opens an index, manifest, config or layer for reading from the start.
     fn open(&self, digest: &Digest) -> io::Result<Box<dyn Read + Send>>;
 }
 
@@ -24,13 +24,13 @@ pub(super) struct SourceDocument {
     pub content: DocumentContent,
 }
 
-/// Reads the index, where there is one, and all that is carried of the image. What is pushed last comes first; then the
-/// manifests, and behind them indexes within the index, each behind those that it names.
+/// Reads the index, if any, and all bundled documents of the image. The top-level document, which is pushed last, comes first. Manifests
+/// follow, then nested indexes, each after the documents it lists.
 pub(super) fn read_parts(source: &dyn ImageSource, image: &Image) -> Result<Vec<SourceDocument>, RegistryError> {
     let mut parts = vec![read_part(source, image, &image.digest, &image.media_type)?];
     let mut left: Vec<Digest> = image.documents().skip(1).copied().collect();
     while !left.is_empty() {
-        // One that says nothing of itself is what the index says that names it, so that one is read first.
+        // A document without its own media type takes it from its parent index, so the parent is read first.
         let named = left.iter().position(|digest| named_type(&parts, digest).is_some()).unwrap_or_default();
         let digest = left.swap_remove(named);
         if !parts.iter().any(|part| part.digest == digest) {
@@ -50,7 +50,7 @@ pub(super) fn read_parts(source: &dyn ImageSource, image: &Image) -> Result<Vec<
     Ok(parts)
 }
 
-/// The media type by which an index that was read names a document.
+/// Returns the media type that an already parsed index gives for a document.
 fn named_type(parts: &[SourceDocument], digest: &Digest) -> Option<String> {
     let entries = parts.iter().filter_map(|part| match &part.content {
         DocumentContent::Index(index) => Some(&index.entries),
@@ -100,8 +100,8 @@ pub(super) fn unique_blobs(parts: &[SourceDocument]) -> Vec<Descriptor> {
     blobs
 }
 
-/// What the indexes of an image name and the bundle does not carry, each by its platform or its digest. A registry that checks
-/// indexes does not take such an image as it is.
+/// Returns the platform or digest of each index entry that is not in the bundle. A registry that validates indexes rejects such an image
+/// unchanged.
 pub fn not_carried(source: &dyn ImageSource, image: &Image) -> Result<Vec<String>, RegistryError> {
     Ok(lacking(&read_parts(source, image)?))
 }
@@ -126,8 +126,8 @@ fn name(entry: &IndexEntry) -> String {
     }
 }
 
-/// What stands in for an index in a registry that insists on all of its platforms: the manifest itself where one
-/// is carried, else an index of those that are. `None` where nothing is absent.
+/// Returns a replacement for the index, for registries that require all listed platforms: the manifest if only one is bundled, else an
+/// index of the bundled ones. `None` if nothing is missing.
 pub(super) fn reduce(parts: &[SourceDocument]) -> Option<Reduced> {
     if lacking(parts).is_empty() {
         return None;

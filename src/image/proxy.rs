@@ -1,4 +1,4 @@
-//! The proxies of the environment, which the connected side goes by. This machine itself is never asked by way of one.
+//! Proxy settings from the environment, used on the connected side. Loopback addresses always bypass the proxy.
 
 use std::env;
 
@@ -6,10 +6,10 @@ use hyper::Uri;
 use hyper_util::client::proxy::matcher::Matcher;
 use reqwest::{ClientBuilder, NoProxy, Proxy, Url};
 
-/// What `NO_PROXY` does not have to say.
+/// Always excluded, even if `NO_PROXY` does not list them.
 const LOOPBACK: &str = "localhost,127.0.0.0/8,::1";
 
-/// By which proxy what is asked.
+/// Selects the proxy for each request.
 #[derive(Clone, Debug)]
 pub struct Proxies {
     http: String,
@@ -19,7 +19,7 @@ pub struct Proxies {
 }
 
 impl Proxies {
-    /// `HTTP_PROXY`, `HTTPS_PROXY`, `ALL_PROXY` and `NO_PROXY`, in capitals or not.
+    /// Reads `HTTP_PROXY`, `HTTPS_PROXY`, `ALL_PROXY` and `NO_PROXY`, in upper or lower case.
     pub fn of_environment() -> Self {
         let set = |name: &str| [name.to_owned(), name.to_lowercase()].into_iter().find_map(|name| env::var(name).ok());
         let all = set("ALL_PROXY").unwrap_or_default();
@@ -33,16 +33,16 @@ impl Proxies {
         Self { http, https, none, matcher: matcher.into() }
     }
 
-    /// A client that goes by them.
+    /// Configures a client to use these proxies.
     pub fn apply(&self, builder: ClientBuilder) -> ClientBuilder {
         let made = [(&self.http, Proxy::http as fn(String) -> _), (&self.https, Proxy::https)];
         let made = made.into_iter().filter(|(address, _)| !address.trim().is_empty());
-        // One that cannot be understood is none, as for other programs.
+        // Ignore an unparsable proxy address, as other tools do.
         let made = made.filter_map(|(address, make)| make(address.trim().to_owned()).ok());
         made.fold(builder.no_proxy(), |builder, proxy| builder.proxy(proxy.no_proxy(NoProxy::from_string(&self.none))))
     }
 
-    /// Host and port of the proxy by which an address is asked, for messages.
+    /// Returns the host and port of the proxy used for a URL, for messages.
     pub fn of(&self, url: &Url) -> Option<String> {
         let asked: Uri = url.as_str().parse().ok()?;
         let proxy = self.matcher.intercept(&asked)?;

@@ -43,7 +43,7 @@ pub async fn fetch_manifest(
     }
 }
 
-/// The digest that a tag, or a digest, stands for now; `None` where the registry does not have it.
+/// Returns the digest that a tag or digest currently resolves to; `None` if it is not in the registry.
 pub(super) async fn head_manifest(
     client: &RegistryClient,
     repository: &str,
@@ -55,7 +55,7 @@ pub(super) async fn head_manifest(
     match client.call(&accepting(Call::new(Method::HEAD, url, subject)), scope).await {
         Ok(response) => match announced_digest(&response) {
             Some(digest) => Ok(Some(digest)),
-            // The header is optional; the bytes always tell.
+            // The header is optional; fall back to hashing the manifest.
             None => fetch_manifest(client, repository, target, None).await.map(|document| Some(document.digest)),
         },
         Err(error) if error.is_not_found() => Ok(None),

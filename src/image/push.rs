@@ -1,4 +1,4 @@
-//! Writing images into a registry, straight from where they are, and never twice.
+//! Pushes images to a registry directly from their source, without uploading anything twice.
 
 use std::collections::{HashMap, HashSet};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
@@ -26,19 +26,18 @@ use super::pull::{announced_digest, head_manifest};
 use super::transport::{Call, CallBody};
 use super::upload::{self, UploadError, UploadGate};
 
-/// What a push has done.
+/// The result of a push.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Pushed {
-    /// Whether anything was not there yet.
+    /// Whether anything was missing from the registry.
     pub changed: bool,
     /// Bytes of blobs that were sent.
     pub bytes: u64,
-    /// The registry does not take an index of which some platforms are absent, so it has only the carried ones, and
-    /// the tag has another digest than at its source.
+    /// The registry rejects indexes with missing platforms, so it has only the bundled ones, and the tag's digest differs from the source.
     pub reduced: bool,
 }
 
-/// An image and where it is to be.
+/// An image and its destination.
 #[derive(Clone, Debug)]
 pub struct ImagePush<'a> {
     pub image: &'a Image,
@@ -49,7 +48,7 @@ pub struct ImagePush<'a> {
 }
 
 impl<'a> ImagePush<'a> {
-    /// The image in this place.
+    /// Creates a push of the image to this registry path.
     pub fn to(image: &'a Image, place: &RegistryPath) -> Self {
         Self { image, repository: place.repository().to_owned(), tag: place.tag().map(str::to_owned) }
     }
@@ -58,13 +57,13 @@ impl<'a> ImagePush<'a> {
         self.tag.clone().unwrap_or_else(|| self.image.digest.to_string())
     }
 
-    /// Whether pods ask for exactly this digest, so that no other will do.
+    /// Whether pods reference the image by digest, so that the digest must not change.
     pub(super) fn is_pinned(&self) -> bool {
         self.tag.is_none() || self.image.reference.contains('@')
     }
 }
 
-/// Pushes many images into one registry, several at a time: what they share is sent once.
+/// Pushes images to one registry in parallel. Shared blobs are uploaded once.
 pub struct Pusher {
     client: RegistryClient,
     concurrency: usize,
@@ -74,29 +73,29 @@ pub struct Pusher {
     events: Events,
     told_of_reduction: AtomicBool,
     every_blob: bool,
-    /// Images that the registry lacked when it was asked, by repository and tag or digest.
+    /// Images found missing from the registry, by repository and tag or digest.
     lacking: Mutex<HashSet<(String, String)>>,
 }
 
-/// Repositories that are asked for a blob before it is sent; there are more for what nearly all images share.
+/// The maximum number of repositories checked for a blob before it is uploaded. Widely shared blobs have more candidates.
 const MOST_ASKED: usize = 3;
 
-/// What is smaller, such as a config, is sent as soon as it is found.
+/// Smaller blobs, such as configs, are as fast to upload as to search for.
 const LEAST_SOUGHT: u64 = 64 << 10;
 
-/// What is known of one blob. The lock is held while something is done about it, so that it is done once.
+/// The push state of one blob. The lock is held during work on the blob, so that the work happens once.
 #[derive(Default)]
 struct BlobPush {
     /// A repository that has the blob.
     home: tokio::sync::Mutex<Option<String>>,
-    /// Repositories that are to have the blob, and may have it from an earlier run.
+    /// Repositories that need the blob and may have it from an earlier run.
     candidates: Mutex<Vec<String>>,
-    /// Bytes that were reported as moved, whether sent or found there.
+    /// Bytes reported as progress, whether uploaded or already present.
     reported: AtomicU64,
 }
 
 impl Pusher {
-    /// `concurrency` blobs are looked for or sent at a time, over all images together.
+    /// `concurrency` limits parallel blob checks and uploads across all images.
     pub fn new(client: RegistryClient, concurrency: usize, events: Events) -> Self {
         let concurrency = concurrency.clamp(1, 64);
         let permits = Semaphore::new(concurrency);
@@ -106,20 +105,20 @@ impl Pusher {
         Self { client, concurrency, permits, room, flights, events, told_of_reduction, every_blob, lacking }
     }
 
-    /// With `every_blob`, images count as missing though their manifests are there: the registry's storage may have lost what
-    /// these name, so each blob is asked for.
+    /// With `every_blob`, images count as missing even if their manifests exist. Each blob is then checked, because the registry's storage
+    /// may have lost it.
     pub fn asking_for(mut self, every_blob: bool) -> Self {
         self.every_blob = every_blob;
         self
     }
 
-    /// Positions of the images that the registry does not have as they are wanted. Asks only.
+    /// Returns the positions of the images that are missing or differ in the registry. Read-only.
     pub async fn missing(
         &self,
         source: &dyn ImageSource,
         wanted: &[ImagePush<'_>],
     ) -> Result<Vec<usize>, RegistryError> {
-        // Collected first: futures of a closure that borrows are not known to be sendable inside a stream.
+        // Collect first: inside a stream, the compiler cannot prove that futures from a borrowing closure are `Send`.
         let checks: Vec<_> =
             wanted.iter().enumerate().map(|(position, wanted)| self.find(source, position, wanted)).collect();
         let found: Vec<(usize, bool)> =
@@ -130,8 +129,8 @@ impl Pusher {
         Ok(missing)
     }
 
-    /// Makes the registry have this image: blobs first, then the manifests of its platforms, the index last, so that
-    /// whoever pulls meanwhile gets the old image or the new one.
+    /// Pushes an image: blobs first, then the platform manifests, then the index. A concurrent pull gets either the old image or the new
+    /// one.
     pub async fn push_image(&self, source: &dyn ImageSource, wanted: &ImagePush<'_>) -> Result<Pushed, RegistryError> {
         let parts = read_parts(source, wanted.image)?;
         let place = (wanted.repository.clone(), wanted.target());
@@ -141,7 +140,7 @@ impl Pusher {
             return Ok(Pushed::default());
         }
         let mut blobs = unique_blobs(&parts);
-        // So that no large one is left over at the end.
+        // Largest first, so that no large upload runs alone at the end.
         blobs.sort_by_key(|blob| std::cmp::Reverse(blob.size));
         let sends: Vec<_> = blobs.iter().map(|blob| self.push_blob(source, wanted, blob)).collect();
         let sent: Vec<u64> = futures::stream::iter(sends).buffer_unordered(self.concurrency).try_collect().await?;
@@ -150,8 +149,8 @@ impl Pusher {
         Ok(Pushed { changed: true, bytes: sent, reduced })
     }
 
-    /// Which of these blobs one of the named repositories has. From there they are mounted where they are needed, so what a
-    /// delta bundle leaves out need not be sent. Asks only.
+    /// Returns the blobs that exist in one of their candidate repositories. They can be mounted from there, so a delta bundle may omit
+    /// them. Read-only.
     pub async fn find_blobs(&self, candidates: &[(Digest, Vec<String>)]) -> Result<HashSet<Digest>, RegistryError> {
         let searches: Vec<_> =
             candidates.iter().map(|(digest, repositories)| self.find_blob(digest, repositories)).collect();
@@ -186,7 +185,7 @@ impl Pusher {
             let flight = self.flight(&blob.digest);
             let mut candidates = flight.candidates.lock().unwrap_or_else(PoisonError::into_inner);
             if there {
-                // It is there for certain, so it is asked first.
+                // This repository is known to have the blob, so check it first.
                 candidates.insert(0, wanted.repository.clone());
             } else {
                 candidates.push(wanted.repository.clone());
@@ -195,7 +194,7 @@ impl Pusher {
         Ok((position, there))
     }
 
-    /// Whether the registry has the image: its tag with a right digest, and every carried platform.
+    /// Whether the registry has the image: the tag with a matching digest, and every bundled platform.
     async fn is_there(&self, wanted: &ImagePush<'_>, parts: &[SourceDocument]) -> Result<bool, RegistryError> {
         if self.every_blob {
             return Ok(false);
@@ -208,7 +207,7 @@ impl Pusher {
         if found != wanted.image.digest && Some(found) != reduced {
             return Ok(false);
         }
-        // An index may be there from an earlier bundle that carried fewer of its platforms.
+        // The index may exist from an earlier bundle that had fewer of its platforms.
         for part in
             parts.iter().filter(|part| part.digest != found && matches!(part.content, DocumentContent::Image(_)))
         {
@@ -220,7 +219,7 @@ impl Pusher {
         Ok(true)
     }
 
-    /// Makes a repository have a blob; gives the bytes that had to be sent.
+    /// Ensures that a repository has a blob. Returns the number of bytes uploaded.
     async fn push_blob(
         &self,
         source: &dyn ImageSource,
@@ -269,7 +268,7 @@ impl Pusher {
         Ok(sent)
     }
 
-    /// Another repository that has this blob from an earlier run, so that it can be mounted.
+    /// Finds another repository that has this blob from an earlier run, so that it can be mounted.
     async fn find_home(
         &self,
         flight: &BlobPush,
@@ -298,7 +297,7 @@ impl Pusher {
         }
     }
 
-    /// Puts the manifests, the platforms' own by digest and the last one under its name. Says whether it was reduced.
+    /// Pushes the platform manifests by digest, then the top-level one by name. Returns whether the index was reduced.
     async fn push_parts(&self, wanted: &ImagePush<'_>, parts: &[SourceDocument]) -> Result<bool, RegistryError> {
         let Some((top, rest)) = parts.split_first() else { return Ok(false) };
         let target = wanted.target();
@@ -308,7 +307,7 @@ impl Pusher {
             let place = if part.digest == top.digest { &target } else { &by_digest };
             match self.put_manifest(wanted, place, &part.media_type, &part.bytes, &part.digest).await {
                 Ok(()) => {}
-                // Those that name it will not be taken either.
+                // The registry would reject the parent indexes too.
                 Err(error) if matches!(part.content, DocumentContent::Index(_)) => {
                     refused = Some(error);
                     break;
@@ -363,7 +362,7 @@ impl Pusher {
 }
 
 impl BlobPush {
-    /// Reports what has not been reported before: a blob counts once, however often it is sent or found.
+    /// Reports only new progress, so that a blob counts once however often it is uploaded or found.
     fn report(&self, bytes: u64, events: &Events) {
         let before = self.reported.fetch_max(bytes, Ordering::Relaxed);
         if bytes > before {
@@ -372,7 +371,7 @@ impl BlobPush {
     }
 }
 
-/// What the registry said when it refused an index for its absent platforms; `None` for every other error.
+/// Returns the registry's reason if it rejected an index for missing platforms; `None` for any other error.
 fn refusal_of_index(error: &RegistryError) -> Option<Box<RegistryReason>> {
     match error {
         RegistryError::Refused { said, .. } | RegistryError::NotFound { said, .. } => Some(said.clone()),

@@ -1,4 +1,4 @@
-//! What refers to an image, such as a signature: a manifest that names the image as its subject.
+//! Referrers: manifests, such as signatures, that name an image as their subject.
 
 use std::collections::BTreeMap;
 
@@ -6,8 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::digest::Digest;
 
-/// A manifest that names another as its subject, by the descriptor under which it is listed (distribution specification,
-/// "Listing Referrers").
+/// The descriptor of a manifest that names another as its subject (distribution specification, "Listing Referrers").
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Referrer {
@@ -42,7 +41,7 @@ struct Config {
 }
 
 impl Referrer {
-    /// The subject of a manifest, and the manifest as what refers to it; `None` where it names none.
+    /// Returns a manifest's subject and its own referrer descriptor; `None` if it has no subject.
     pub fn read(digest: Digest, media_type: &str, bytes: &[u8]) -> Option<(Digest, Self)> {
         let manifest: ReferringManifest = serde_json::from_slice(bytes).ok()?;
         let own = manifest.artifact_type.filter(|own| !own.is_empty());

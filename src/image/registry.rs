@@ -1,4 +1,4 @@
-//! How a registry is reached.
+//! Connection settings for a registry.
 
 use std::net::IpAddr;
 use std::path::PathBuf;
@@ -10,44 +10,44 @@ use super::egress::Egress;
 use super::tls::Identity;
 use crate::pace::LeastRate;
 
-/// How a registry is reached: name, TLS, credentials. One of these is one client.
+/// The connection settings of one registry client: host, TLS and credentials.
 #[derive(Clone, Debug, Default)]
 pub struct RegistryAccess {
     /// `host` or `host:port`, as in references.
     pub host: String,
-    /// Connects here instead of asking DNS for `host`; inside the gap the operator's machine may not resolve it.
+    /// Connect to this address instead of resolving `host`. Inside the air gap, the operator's machine may be unable to resolve it.
     pub address: Option<IpAddr>,
-    /// Connects to this Unix socket instead of any address; the registry is behind it.
+    /// Connect to the registry through this Unix socket instead of TCP.
     pub socket: Option<PathBuf>,
-    /// Speak HTTP without TLS.
+    /// Use HTTP without TLS.
     pub plain_http: bool,
-    /// Do not check the certificate. Only where the user said so in as many words.
+    /// Skip certificate verification. Set only on the user's explicit request.
     pub skip_tls_verify: bool,
-    /// PEM of the CA that signed the registry's certificate, where it is a private one.
+    /// The PEM of the CA that signed the registry's certificate, if the CA is private.
     pub ca_pem: Option<String>,
-    /// For a registry that asks clients for a certificate.
+    /// The client certificate, if the registry requires one.
     pub identity: Option<Identity>,
     pub username: Option<String>,
     pub password: Option<SecretString>,
-    /// Which other hosts the registry may lead to, and whether the environment's proxies apply.
+    /// Which other hosts the registry may redirect to, and whether the environment's proxies apply.
     pub egress: Egress,
     pub patience: Patience,
 }
 
-/// How long a registry is waited for, and how often it is asked again.
+/// Timeouts and retry settings for a registry.
 #[derive(Clone, Copy, Debug)]
 pub struct Patience {
-    /// For a TCP connection and its TLS handshake.
+    /// Timeout for the TCP connection and its TLS handshake.
     pub connect: Duration,
-    /// For an answer to begin, and for the next `least` bytes of what is sent or received.
+    /// Timeout for a response to start, and for each further `least` bytes sent or received.
     pub silence: Duration,
-    /// Bytes that must move in `silence`: a registry that is slower is given up.
+    /// The minimum number of bytes per `silence` period. Slower transfers are aborted.
     pub least: u64,
-    /// After the last byte of an upload: the registry checks the digest and moves the blob to its store.
+    /// Timeout after the last byte of an upload, while the registry verifies the digest and stores the blob.
     pub commit: Duration,
-    /// How often a call is made in all, while what fails may pass.
+    /// The total number of attempts for a call that fails with transient errors.
     pub attempts: u32,
-    /// Before the second attempt; doubled before each further one.
+    /// The delay before the second attempt; doubled for each further attempt.
     pub first_pause: Duration,
 }
 
@@ -65,7 +65,7 @@ impl Default for Patience {
 }
 
 impl Patience {
-    /// What must move in either direction.
+    /// Returns the minimum transfer rate in either direction.
     pub fn rate(&self) -> LeastRate {
         LeastRate { bytes: self.least, window: self.silence }
     }

@@ -7,18 +7,18 @@ use super::error::RegistryError;
 use super::transport::Call;
 use crate::digest::Digest;
 
-/// What nobody needs of one repository.
+/// The unused images of one repository.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UnneededImages {
     pub repository: String,
-    /// The images, as people name them.
+    /// The image names, for display.
     pub names: Vec<String>,
-    /// An index before the manifests that it names: Harbor keeps what an image still refers to.
+    /// Each index comes before its manifests, because Harbor does not delete manifests that are still referenced.
     pub manifests: Vec<Digest>,
 }
 
 impl RegistryClient {
-    /// Removes these manifests with all their tags, and says how many there were. Their layers stay until garbage is collected.
+    /// Deletes these manifests with all their tags and returns their number. Their layers remain until garbage collection.
     pub async fn remove(&self, unneeded: &UnneededImages) -> Result<usize, RegistryError> {
         let mut removed = 0;
         for digest in &unneeded.manifests {

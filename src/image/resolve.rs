@@ -1,4 +1,4 @@
-//! What a reference means today, down to the digest of every blob.
+//! Resolves an image reference to the current digests of its manifests and blobs.
 
 use crate::digest::Digest;
 use crate::oci::platform::{self, Platform};
@@ -10,25 +10,25 @@ use super::index_search::{IndexSearch, Leaf, Nested};
 use super::manifest::{self, Descriptor, DocumentContent, ImageManifest, Index, RawDocument};
 use super::pull::fetch_manifest;
 
-/// What of an image is wanted. An artifact that is no image runs on no platform, and is wanted as a whole.
+/// Which platforms of an image to select. A non-image artifact has no platform and is always selected whole.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PlatformSelection {
-    /// What runs on these platforms; each must be there.
+    /// These platforms; each must exist.
     Platforms(Vec<Platform>),
-    /// Everything that its index names.
+    /// Every entry of the index.
     All,
 }
 
 /// An image as a registry has it now: every digest and size, and the bytes of its index and manifests.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ResolvedImage {
-    /// Under the name by which it was asked for.
+    /// The image, under the requested name.
     pub image: Image,
-    /// The index first where there is one, then the manifests; their bytes as the registry has them.
+    /// The index, if any, then the manifests, with their original bytes.
     pub documents: Vec<RawDocument>,
-    /// Config and layers of all manifests, each once, in the order in which they are met.
+    /// The configs and layers of all manifests, deduplicated, in order of appearance.
     pub blobs: Vec<Descriptor>,
-    /// Those of them that the registry need not have, each with its URL.
+    /// The blobs that need not be in the registry, each with its URL.
     pub foreign: Vec<(Digest, String)>,
 }
 
@@ -42,7 +42,7 @@ impl ResolvedImage {
     fn add(&mut self, platform: Option<Platform>, document: RawDocument, content: &ImageManifest) {
         let (manifest, blobs) = (document.digest, content.blobs().map(|blob| blob.digest).collect());
         match platform.map(|platform| (platform.to_string(), platform.is_attestation())) {
-            // Of two for one platform the first is that of container runtimes. Windows has one for each of its releases.
+            // Container runtimes use the first manifest that matches a platform. Windows images have one per Windows release.
             Some((platform, _)) if self.image.platforms.iter().any(|one| one.platform == platform) => {
                 let artifact_type = content.config.media_type.clone();
                 self.add_artifact(Artifact { manifest, artifact_type, blobs });
@@ -72,9 +72,9 @@ impl ResolvedImage {
     }
 }
 
-/// Asks what a reference means and reads its index and the wanted manifests.
+/// Resolves a reference and reads its index and the selected manifests.
 ///
-/// `repository` is the name in this client's registry; behind a mirror it is another than the reference's own.
+/// `repository` is the name in this client's registry; with a mirror, it differs from the one in the reference.
 pub async fn resolve(
     client: &RegistryClient,
     repository: &str,
@@ -109,7 +109,7 @@ async fn of_index(
 ) -> Result<ResolvedImage, RegistryError> {
     let (chosen, nested) = choose(search, index, wanted).await?;
     let mut found = ResolvedImage::start(search.image.to_owned(), top, &index.media_type);
-    // The indexes that lead to what was chosen: without them it could not be found.
+    // Keep the indexes that lead to the selected manifests, which would be unreachable without them.
     let mut on_the_way = vec![false; nested.len()];
     for leaf in &chosen {
         let mut parent = leaf.parent;
@@ -129,7 +129,7 @@ async fn of_index(
     Ok(found)
 }
 
-/// What is wanted of an index. Most name each platform themselves, and nothing else has to be read then.
+/// Selects manifests from an index. Most indexes specify every platform, so no further reads are needed.
 async fn choose(
     search: &IndexSearch<'_>,
     index: &Index,
@@ -148,7 +148,7 @@ async fn choose(
     let offers: Vec<Option<Platform>> = leaves.iter().map(|leaf| leaf.platform.clone()).collect();
     let runs = offers.iter().flatten().any(|platform| !platform.is_attestation());
     if !runs && !leaves.is_empty() {
-        // An index of artifacts: there is nothing to choose by.
+        // An index of artifacts has no platforms to select by.
         return Ok((leaves, nested));
     }
     let chosen =

@@ -1,4 +1,4 @@
-//! Whether a call is made again, and when.
+//! The retry policy for registry calls.
 
 use std::time::Duration;
 
@@ -6,11 +6,10 @@ use super::error::RegistryError;
 use super::registry::Patience;
 use crate::retry;
 
-/// A host that cannot be connected to is most often a wrong name or a closed port, which waiting does not fix.
+/// A failed connection usually means a wrong name or a closed port, which retries do not fix.
 const MOST_CONNECTS: u32 = 3;
 
-/// The pause before the attempt that follows `attempt`, which failed; `None` where there is to be no other.
-/// `asked` is the pause that the registry asked for.
+/// Returns the delay after the failed `attempt`, or `None` to stop retrying. `asked` is the delay that the registry requested.
 pub(super) fn next(
     patience: &Patience,
     error: &RegistryError,

@@ -1,7 +1,7 @@
-//! TLS towards registries: which certificates are believed.
+//! TLS client configuration for registries: which certificates are trusted.
 //!
-//! The configuration is built here in full, because the HTTP library's own default asks the platform for its
-//! certificates and gives up on a host that has none, even for plain HTTP.
+//! The configuration is built from scratch because the HTTP library's default loads the platform's certificates and fails on a host without
+//! any, even for plain HTTP.
 
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use secrecy::{ExposeSecret, SecretString};
 
 use crate::handshake::AcceptAnyCertificate;
 
-/// Why no TLS configuration could be made.
+/// Why a TLS configuration could not be built.
 #[derive(Debug, thiserror::Error)]
 pub enum TlsError {
     #[error("the CA certificate is not readable PEM: {reason}")]
@@ -27,7 +27,7 @@ pub enum TlsError {
     Setup { reason: String },
 }
 
-/// The certificate that a client shows to servers that ask for one.
+/// A client certificate, for servers that require one.
 #[derive(Clone, Debug)]
 pub struct Identity {
     /// PEM: the certificate, then those of its issuers.
@@ -36,31 +36,31 @@ pub struct Identity {
     pub key: SecretString,
 }
 
-/// The certificates that a file names for one registry.
+/// The certificates configured in a file for one registry.
 #[derive(Clone, Debug, Default)]
 pub struct RegistryTls {
-    /// PEM of the CAs that its certificate may come from, besides public ones.
+    /// PEM of CAs to trust in addition to the public ones.
     pub ca_pem: Option<String>,
     pub identity: Option<Identity>,
 }
 
-/// Which servers are believed.
+/// Which servers are trusted.
 #[derive(Clone, Copy, Debug)]
 pub enum ServerTrust<'a> {
-    /// Those with a certificate of a public CA: Mozilla's list, which is compiled in, and this machine's own store.
+    /// Trust public CAs: Mozilla's list, which is compiled in, and the system store.
     Public,
-    /// Those with a certificate of a CA in this PEM text too.
+    /// Also trust the CAs in this PEM text.
     Also(&'a str),
-    /// Every server whatever its certificate. Only where the user said so in as many words.
+    /// Trust any certificate. Used only on the user's explicit request.
     Anyone,
 }
 
-/// A configuration that speaks HTTP/1.1 over TLS 1.2 or 1.3 with *ring*.
+/// Builds a configuration for HTTP/1.1 over TLS 1.2 or 1.3, using *ring*.
 pub fn client_config(trust: ServerTrust<'_>) -> Result<ClientConfig, TlsError> {
     client_config_as(None, trust)
 }
 
-/// The TLS configuration of a client that may have a certificate of its own.
+/// Builds a TLS client configuration with an optional client certificate.
 pub fn client_config_as(identity: Option<&Identity>, trust: ServerTrust<'_>) -> Result<ClientConfig, TlsError> {
     let provider = Arc::new(rustls::crypto::ring::default_provider());
     let builder = ClientConfig::builder_with_provider(provider.clone())
@@ -95,7 +95,7 @@ pub fn client_config_as(identity: Option<&Identity>, trust: ServerTrust<'_>) -> 
     Ok(config)
 }
 
-/// The certificates of a PEM text; at least one.
+/// Parses the certificates in a PEM text; fails if there are none.
 pub fn certificates(pem: &str) -> Result<Vec<CertificateDer<'static>>, TlsError> {
     let certificates = CertificateDer::pem_slice_iter(pem.as_bytes())
         .collect::<Result<Vec<_>, _>>()
@@ -106,8 +106,7 @@ pub fn certificates(pem: &str) -> Result<Vec<CertificateDer<'static>>, TlsError>
     Ok(certificates)
 }
 
-/// Mozilla's list and this machine's store. Damaged certificates of the store are passed over, as every other
-/// program on the machine does.
+/// Returns Mozilla's roots plus the system store. Invalid certificates in the store are skipped, as other tools do.
 fn public_roots() -> RootCertStore {
     let mut roots = RootCertStore::empty();
     roots.add_parsable_certificates(webpki_root_certs::TLS_SERVER_ROOT_CERTS.iter().cloned());

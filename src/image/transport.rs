@@ -1,4 +1,4 @@
-//! One HTTP exchange with a registry: connection, redirects, time limits, and the words for what went wrong.
+//! A single HTTP exchange with a registry: connection, redirects, timeouts and error messages.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -22,33 +22,33 @@ use super::proxy::Proxies;
 use super::registry::{Patience, RegistryAccess};
 use super::tls::{self, ServerTrust};
 
-/// More than any registry or its store needs.
+/// The redirect limit, above what any registry or its storage needs.
 const MOST_REDIRECTS: usize = 8;
 
-/// As much of an error body as is read.
+/// The maximum number of bytes read from an error body.
 const LARGEST_ERROR_BODY: u64 = 64 << 10;
 
-/// The longest name that DNS knows: as much of a host's name as is repeated.
+/// The maximum length of a DNS name; longer host names are truncated in messages.
 const LONGEST_HOST: usize = 253;
 
-/// One call, in a form that can be made again.
+/// A request that can be retried.
 pub(super) struct Call<'a> {
     pub method: Method,
     pub url: Url,
     pub subject: FailedAction,
     pub headers: Vec<(HeaderName, HeaderValue)>,
     pub body: CallBody<'a>,
-    /// Whether the call may be made again when it failed for a reason that may pass.
+    /// Whether the call may be retried after a transient failure.
     pub repeat: bool,
-    /// The address is a token server's, which is to see the credentials as the registry does.
+    /// The URL belongs to a token server, which receives the credentials as the registry does.
     pub token_server: bool,
 }
 
-/// What a call carries.
+/// The request body.
 pub(super) enum CallBody<'a> {
     Empty,
     Bytes(Bytes),
-    /// A form with a login in it, which goes where the login may be shown and nowhere else.
+    /// A form that contains credentials; sent only to hosts that may receive them.
     Login(SecretString),
     /// Opened again for each attempt.
     Stream {
@@ -76,16 +76,16 @@ pub(super) struct Transport {
     gate: Gate,
     lenient: bool,
     pub patience: Patience,
-    /// Host and port of the proxy that the registry is asked by.
+    /// The host and port of the proxy used for this registry.
     pub proxy: Option<String>,
 }
 
 impl Transport {
     pub fn new(access: &RegistryAccess) -> Result<Self, RegistryError> {
         let host = access.host.clone();
-        // A password may stand before the host.
+        // The host may be prefixed with a password.
         let refuse = |reason: &str| RegistryError::Address { host: printable::address(&host), reason: reason.into() };
-        // Docker Hub's registry answers under another name than its references have.
+        // Docker Hub's API host differs from the host in its references.
         let api = if host == DOCKER_HUB { "registry-1.docker.io" } else { host.as_str() };
         let scheme = if access.plain_http { "http" } else { "https" };
         let base = Url::parse(&format!("{scheme}://{api}/")).map_err(|error| refuse(&error.to_string()))?;
@@ -134,12 +134,12 @@ impl Transport {
         &self.host
     }
 
-    /// The address of a path below `/v2/`.
+    /// Returns the URL of a path under `/v2/`.
     pub fn url(&self, path: &str) -> Result<Url, RegistryError> {
         self.beside(&format!("v2/{path}"))
     }
 
-    /// The address of another path of the registry's host.
+    /// Returns the URL of any other path on the registry's host.
     pub fn beside(&self, path: &str) -> Result<Url, RegistryError> {
         self.base.join(path).map_err(|error| RegistryError::Address {
             host: self.host.clone(),
@@ -147,13 +147,13 @@ impl Transport {
         })
     }
 
-    /// An address that the registry gave, whole or relative to `from`.
+    /// Resolves a location sent by the registry, absolute or relative to `from`.
     pub fn given(&self, from: &Url, location: &HeaderValue, subject: &FailedAction) -> Result<Url, RegistryError> {
         let protocol =
             |reason: &str| RegistryError::Protocol { subject: Box::new(subject.clone()), reason: reason.into() };
         let text = location.to_str().map_err(|_| protocol("its Location is not text"))?;
         let target = from.join(text).map_err(|_| protocol("its Location is not an address"))?;
-        // A registry behind a TLS proxy that was not told of it gives its own host with the wrong scheme.
+        // A registry that is unaware of the TLS proxy in front of it returns its own host with the wrong scheme.
         if self.is_own(from) && target.scheme() != from.scheme() && target.host() == from.host() {
             let mut mended = from.clone();
             mended.set_path(target.path());
@@ -167,12 +167,12 @@ impl Transport {
         }
     }
 
-    /// Whether this address is the registry's own.
+    /// Whether this URL belongs to the registry.
     pub fn is_own(&self, url: &Url) -> bool {
         self.gate.is_own(url)
     }
 
-    /// Makes one attempt and follows redirects; any status is an answer.
+    /// Makes one attempt and follows redirects. An HTTP error status is not treated as an error.
     pub async fn send(&self, call: &Call<'_>, authorization: Option<&HeaderValue>) -> Result<Response, RegistryError> {
         let mut url = call.url.clone();
         for _ in 0..=MOST_REDIRECTS {
@@ -184,7 +184,7 @@ impl Transport {
                 return Ok(response);
             };
             let next = self.given(&url, location, &call.subject)?;
-            // A registry that keeps its blobs elsewhere points there; for "is it there" that is the answer.
+            // A registry with external storage redirects there. For an existence check, the redirect is enough.
             if call.method == Method::HEAD && self.gate.check(&next, None).is_err() {
                 return Ok(response);
             }
@@ -200,7 +200,7 @@ impl Transport {
         url: &Url,
         authorization: Option<&HeaderValue>,
     ) -> Result<Response, RegistryError> {
-        // Nothing is connected to before this.
+        // Check the URL before connecting.
         let has_login = authorization.is_some() || matches!(call.body, CallBody::Login(_));
         let realm = (call.token_server && has_login).then_some(&call.url);
         let shown = self.gate.check(url, realm).map_err(|barred| RegistryError::Barred {
@@ -260,7 +260,7 @@ impl Transport {
         outcome
     }
 
-    /// Waits for an upload as long as enough bytes move, and for its commit after the last one.
+    /// Waits for an upload while it keeps the minimum rate, then for its commit after the last byte.
     async fn watched<T>(&self, sending: impl Future<Output = T>, moved: &AtomicU64, size: u64) -> Result<T, TooSlow> {
         let mut sending = std::pin::pin!(sending);
         let (rate, commit) = (self.patience.rate(), LeastRate { bytes: 0, window: self.patience.commit });
@@ -278,12 +278,12 @@ impl Transport {
         }
     }
 
-    /// A watch over the body of one answer.
+    /// Returns a transfer rate monitor for one response body.
     pub fn pace(&self) -> Pace {
         Pace::new(self.patience.rate())
     }
 
-    /// The next piece of a body; `None` at its end.
+    /// Returns the next chunk of a body; `None` at the end.
     pub async fn chunk(
         &self,
         response: &mut Response,
@@ -296,7 +296,7 @@ impl Transport {
         Ok(chunk)
     }
 
-    /// A whole body of at most `limit` bytes; `None` where it is larger.
+    /// Reads a whole body of at most `limit` bytes; `None` if it is larger.
     pub async fn body(
         &self,
         mut response: Response,
@@ -313,7 +313,7 @@ impl Transport {
         Ok(Some(bytes.freeze()))
     }
 
-    /// The error that an answer other than success stands for.
+    /// Converts an unsuccessful response into an error.
     pub async fn refusal(&self, response: Response, subject: &FailedAction, credentials: bool) -> RegistryError {
         let status = response.status();
         let body = self.body(response, LARGEST_ERROR_BODY, subject).await.ok().flatten().unwrap_or_default();
@@ -329,10 +329,10 @@ impl Transport {
     }
 
     fn failure(&self, subject: &FailedAction, error: reqwest::Error) -> RegistryError {
-        // The address may hold a signature or an upload's state.
+        // The URL may contain a signature or upload state.
         let error = error.without_url();
         if let Some(problem) = certificate_problem(&error) {
-            // One that looks into TLS shows a certificate of its own.
+            // A proxy that intercepts TLS presents its own certificate.
             let host = match &self.proxy {
                 Some(proxy) => format!("{} through the proxy {proxy}", self.host),
                 None => self.host.clone(),
@@ -348,7 +348,7 @@ impl Transport {
     }
 }
 
-/// Silence is told as such.
+/// Builds the error for a slow transfer; a complete stall gets its own message.
 fn too_slow(slow: TooSlow, subject: &FailedAction) -> RegistryError {
     let subject = Box::new(subject.clone());
     match slow.moved {
@@ -357,7 +357,7 @@ fn too_slow(slow: TooSlow, subject: &FailedAction) -> RegistryError {
     }
 }
 
-/// The challenges of a 401, one text a header.
+/// Returns the challenges of a 401 response, one string per header.
 pub(super) fn challenges(response: &Response) -> Vec<String> {
     let headers = response.headers().get_all(WWW_AUTHENTICATE).iter();
     headers.filter_map(|header| header.to_str().ok()).take(8).map(str::to_string).collect()

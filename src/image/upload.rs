@@ -1,4 +1,4 @@
-//! Writing one blob into a repository: is it there, can it be mounted, else upload it in one request.
+//! Pushes one blob to a repository: checks whether it exists, tries to mount it, or uploads it in one request.
 
 use std::io::{self, Read};
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -18,16 +18,16 @@ use super::error::{FailedAction, RegistryError};
 use super::retry;
 use super::transport::{Call, CallBody};
 
-/// How much is read and sent at once: an upload then costs four such pieces of memory at most.
+/// The chunk size for reading and sending. An upload uses at most four chunks of memory.
 const PIECE: usize = 1 << 20;
 
-/// How much the connection takes at once: what counts as moved when a slow registry is watched.
+/// The size of each write to the connection, which is the unit of progress for detecting a slow registry.
 const FRAME: usize = 32 << 10;
 
-/// Opens a blob's bytes for reading, from the first on.
+/// Opens a blob for reading from the start.
 pub(super) type OpenUpload<'a> = &'a (dyn Fn() -> io::Result<Box<dyn Read + Send>> + Send + Sync);
 
-/// Asked before each piece: how many bytes of a blob are then on their way. It may let the piece wait.
+/// Called before each chunk with the number of bytes sent including that chunk. May delay the chunk.
 pub(super) type UploadGate = Arc<dyn Fn(u64) -> BoxFuture<'static, ()> + Send + Sync>;
 
 /// Whether the repository has this blob.
@@ -45,8 +45,8 @@ pub(super) async fn has_blob(
     }
 }
 
-/// Takes a blob over from another repository of the same registry. Whatever stands in the way, the blob can still be
-/// uploaded, so this says only whether it worked (distribution specification, "Mounting a blob from another repository").
+/// Mounts a blob from another repository of the same registry. Returns only whether it worked, because the blob can be uploaded after any
+/// failure (distribution specification, "Mounting a blob from another repository").
 pub(super) async fn mount(client: &RegistryClient, repository: &str, digest: &Digest, from: &str) -> bool {
     let subject = client.subject(repository, format!("mounting blob {digest}"));
     let Ok(mut url) = client.transport().url(&format!("{repository}/blobs/uploads/")) else { return false };
@@ -57,7 +57,7 @@ pub(super) async fn mount(client: &RegistryClient, repository: &str, digest: &Di
     match client.call(&call, &scope).await {
         Ok(response) if response.status() == StatusCode::CREATED => true,
         Ok(response) => {
-            // The registry has begun an upload instead; an upload of our own follows, so this one is given up.
+            // The registry started an upload instead. Cancel it, because the caller starts its own.
             if let Some(location) = response.headers().get(LOCATION)
                 && let Ok(url) = client.transport().given(response.url(), location, &call.subject)
             {
@@ -71,9 +71,9 @@ pub(super) async fn mount(client: &RegistryClient, repository: &str, digest: &Di
     }
 }
 
-/// Why an upload did not come about.
+/// Why an upload failed.
 pub(super) enum UploadError {
-    /// The bytes could not be read on this side.
+    /// The local source could not be read.
     Source(io::Error),
     Registry(RegistryError),
 }
@@ -84,7 +84,7 @@ impl From<RegistryError> for UploadError {
     }
 }
 
-/// Uploads a blob in one request, and again from its first byte where the connection breaks.
+/// Uploads a blob in one request, restarting from the first byte if the connection breaks.
 pub(super) async fn upload(
     client: &RegistryClient,
     repository: &str,
@@ -105,7 +105,7 @@ pub(super) async fn upload(
             Err(error) => return Err(error),
         };
         let Some(pause) = retry::next(&patience, &error, attempt, None) else { return Err(error.into()) };
-        // The answer to a whole upload may be lost, and the blob be there.
+        // The upload may have succeeded even though its response was lost.
         if has_blob(client, repository, digest).await? {
             return Ok(());
         }
@@ -114,7 +114,7 @@ pub(super) async fn upload(
     }
 }
 
-/// An upload that the registry has forgotten (a restart, a time limit) is a broken one, though it is a 404 in HTTP.
+/// Treats the 404 for an upload that the registry discarded (after a restart or timeout) as an interrupted upload.
 fn forgotten(error: RegistryError) -> RegistryError {
     match error {
         RegistryError::NotFound { subject, said } if said.code == "BLOB_UPLOAD_UNKNOWN" => {
@@ -158,7 +158,7 @@ async fn upload_once(
     }
 }
 
-/// Begins an upload and gives the address to which its bytes go.
+/// Starts an upload and returns the URL to send the data to.
 async fn begin(
     client: &RegistryClient,
     repository: &str,
@@ -176,7 +176,7 @@ async fn begin(
     }
 }
 
-/// A body that is read on a thread of its own, at most two pieces ahead of the connection.
+/// Returns a body that is read on its own thread, at most two chunks ahead of the connection.
 fn body(
     mut reader: Box<dyn Read + Send>,
     size: u64,
@@ -189,7 +189,7 @@ fn body(
         let mut left = size;
         while left > 0 {
             let want = left.min(PIECE as u64) as usize;
-            // The last piece is sent only when the source has said that all its bytes were right, which it does at its end.
+            // Send the last chunk only after the source has verified its content, which it does at EOF.
             let piece = read_piece(&mut reader, want)
                 .and_then(|piece| if want as u64 == left { ends(&mut reader).map(|()| piece) } else { Ok(piece) });
             let piece = match piece {
@@ -202,7 +202,7 @@ fn body(
                 }
             };
             left -= want as u64;
-            // Nobody takes the pieces any more: the call has ended.
+            // The receiver is gone, so the request has ended.
             if sender.blocking_send(Ok(piece)).is_err() {
                 return;
             }

@@ -1,4 +1,4 @@
-//! What is installed into a cluster that stands. Addons are releases: see [`super::release`].
+//! Addons installed into a running cluster. Addons are releases: see [`super::release`].
 
 use secrecy::SecretString;
 
@@ -26,7 +26,7 @@ pub const ADDONS: Concern = Concern {
     ..NOTHING
 };
 
-/// What the cluster file says to the chart of an addon that it stands for. `pages`: who may see those of monitoring.
+/// Returns the chart values for an addon implied by the cluster file. `pages` controls access to the monitoring pages.
 pub fn values(cluster: &Cluster, one: Implied, pages: Option<&MonitoringPages>) -> Option<SecretString> {
     match one {
         Implied::Cilium => Some(cilium::values(cluster)),
@@ -40,7 +40,7 @@ fn refuses(cluster: &Cluster, found: &mut Refusals) {
     let (spec, kubesphere) = (&cluster.spec, &cluster.spec.kubesphere);
     for (index, addon) in spec.addons.iter().enumerate() {
         let path = YamlPath::of("spec.addons").index(index);
-        // With values alone it is still the one that the bundle describes.
+        // An addon that sets only values still refers to the one described in the bundle.
         let is_off = |name: &str, enabled: bool| !addon.has_source() && addon.name == name && !enabled;
         let has_values = addon.sources.yaml.as_ref().is_some_and(|yaml| !yaml.values.is_null());
         for (set, key, sentence) in [
@@ -90,7 +90,7 @@ mod tests {
     use super::*;
     use crate::plan::tests::cluster;
 
-    /// What is refused of these addons, with monitoring or without.
+    /// Returns the validation errors for this addon, with or without monitoring.
     fn refused(monitoring: bool, addon: Value) -> Vec<String> {
         let mut cluster = cluster();
         cluster.spec.monitoring.enabled = monitoring;
@@ -120,7 +120,7 @@ mod tests {
         let own = json!({"name": "headlamp", "sources": {"chart": {"name": "headlamp", "version": "0.45.0"}}});
         cluster.spec.addons = vec![serde_json::from_value(own).unwrap()];
         assert_eq!(monitoring::console_address(&cluster), None, "a chart of the site's own has another one");
-        // The bundle fills in the chart of the one that kk knows.
+        // The bundle supplies the chart of an addon that kk knows.
         cluster.spec.addons[0].known = true;
         assert_eq!(monitoring::console_address(&cluster).unwrap(), "https://192.0.2.11:30900/headlamp/");
         cluster.spec.addons = vec![serde_json::from_value(json!({"name": "headlamp"})).unwrap()];

@@ -1,4 +1,4 @@
-//! Sending on what is pushed, to the Harbor of another host.
+//! Replication of pushed images to the Harbor on another host.
 
 use reqwest::Method;
 use secrecy::{ExposeSecret, SecretString};
@@ -8,20 +8,20 @@ use serde_json::{Value, json};
 use super::HarborClient;
 use crate::image::error::RegistryError;
 
-/// The Harbor of another host, with an account that may push there and make projects.
+/// The Harbor on another host, with an account that may push and create projects.
 #[derive(Clone, Debug)]
 pub struct Peer {
     /// The host's name in the cluster file.
     pub host: String,
     /// `https://198.51.100.16:443`.
     pub url: String,
-    /// The CA of its certificate, in PEM. Harbor takes one from 2.15 on.
+    /// The CA of its certificate, in PEM. Harbor supports this since 2.15.
     pub ca_pem: String,
     pub username: String,
     pub password: SecretString,
 }
 
-/// Seconds first, as Harbor has it.
+/// Harbor's cron format starts with the seconds.
 const HOURLY: &str = "0 17 * * * *";
 
 /// One run of a replication.
@@ -44,8 +44,7 @@ struct RemoteRegistry {
 }
 
 impl HarborClient {
-    /// Sends every image that is pushed here, and every deletion, to the other Harbor; what is here already goes there once. Gives how
-    /// many things had to be made or changed.
+    /// Replicates every push and deletion to the peer, and copies existing images once. Returns the number of changes made.
     pub async fn replicate_to(&self, peer: &Peer) -> Result<usize, RegistryError> {
         let mut changed = 0;
         let registry = match self.named("registries", &peer.host).await? {
@@ -62,7 +61,7 @@ impl HarborClient {
                 made.ok_or_else(|| self.lost(&format!("registry {}", peer.host)))?.id
             }
         };
-        // What is pushed while the other is down would never get there by events alone.
+        // Events alone would miss images that are pushed while the peer is down.
         let hourly = json!({ "type": "scheduled", "trigger_settings": { "cron": HOURLY } });
         changed += usize::from(self.policy(&format!("kk-to-{}-hourly", peer.host), registry, hourly).await?);
         let name = format!("kk-to-{}", peer.host);
@@ -78,16 +77,16 @@ impl HarborClient {
         Ok(changed)
     }
 
-    /// Makes a policy that sends all images. False where there is one of this name.
+    /// Creates a policy that replicates all images. Returns false if a policy with this name exists.
     async fn policy(&self, name: &str, registry: u64, trigger: Value) -> Result<bool, RegistryError> {
         if self.named("replication/policies", name).await?.is_some() {
             return Ok(false);
         }
         let policy = json!({
             "name": name, "description": "made by kk", "enabled": true, "override": true, "dest_registry": { "id": registry },
-            // Directories are kept: -1 replaces none of them.
+            // With -1, no level of the repository path is replaced.
             "dest_namespace_replace_count": -1, "trigger": trigger,
-            // Until 2.15 the first of the two counts when a policy is made.
+            // Until 2.15, Harbor uses the first of these two fields when it creates a policy.
             "deletion": true, "replicate_deletion": true,
         });
         let doing = format!("making replication {name}");
@@ -95,7 +94,7 @@ impl HarborClient {
         Ok(true)
     }
 
-    /// Whether something did not get to the other side, and nobody has sent all images since.
+    /// Whether a replication failed and no full replication has run since.
     async fn has_failed(&self, policy: &RemoteRegistry) -> Result<bool, RegistryError> {
         let query = format!("replication/executions?policy_id={}&page_size=100&sort=-start_time", policy.id);
         let runs: Vec<Execution> = self.read(&query, format!("looking at replication {}", policy.name)).await?;
@@ -103,17 +102,17 @@ impl HarborClient {
         Ok(since.into_iter().any(|run| run.status == "Failed"))
     }
 
-    /// The one of this very name.
+    /// Returns the object with exactly this name.
     async fn named(&self, kind: &str, name: &str) -> Result<Option<RemoteRegistry>, RegistryError> {
         let found: Vec<RemoteRegistry> =
             self.read(&format!("{kind}?q=name%3D{name}&page_size=100"), format!("looking for {name}")).await?;
         Ok(found.into_iter().find(|found| found.name == name))
     }
 
-    /// Whether Harbor gets to a registry with what it knows of it: address, password and CA.
+    /// Whether Harbor can reach a registry with the stored address, password and CA.
     async fn reaches(&self, registry: &RemoteRegistry) -> Result<bool, RegistryError> {
         let doing = format!("asking for registry {}", registry.name);
-        // It says 500 for a certificate that it does not believe.
+        // Harbor returns 500 for an untrusted certificate.
         let asked = json!({ "id": registry.id });
         Ok(self.ask(Method::POST, "registries/ping", Some(asked), doing, &[400, 500]).await?.is_some())
     }

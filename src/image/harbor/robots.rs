@@ -10,14 +10,14 @@ use crate::image::client::RegistryClient;
 use crate::image::error::RegistryError;
 use crate::image::registry::RegistryAccess;
 
-/// An account of a program, for all projects.
+/// A robot account for all projects.
 #[derive(Clone, Debug)]
 pub struct RobotAccount {
-    /// As Harbor is told to make it.
+    /// The name used to create the account.
     pub name: String,
-    /// As clients log in with it.
+    /// The user name that clients log in with.
     pub login: String,
-    /// 8 to 128 characters, among them a capital letter, a small one and a digit.
+    /// 8 to 128 characters, including an uppercase letter, a lowercase letter and a digit.
     pub secret: SecretString,
     pub may_push: bool,
 }
@@ -31,7 +31,7 @@ struct FoundRobot {
 }
 
 impl HarborClient {
-    /// Makes the account, and lets it have this secret. Gives how many things were changed.
+    /// Creates the account and sets its secret. Returns the number of changes made.
     pub(super) async fn robot(&self, robot: &RobotAccount) -> Result<usize, RegistryError> {
         let doing = |what: &str| format!("{what} account {}", robot.login);
         let query = format!("robots?q=name%3D{}&page_size=100", robot.name);
@@ -41,7 +41,7 @@ impl HarborClient {
         let id = match found {
             Some(found) => {
                 if found.disable {
-                    // Another one of this name cannot be made. Harbor wants the name as it has it.
+                    // The name is taken, so the account cannot be created again. Harbor requires the name in its stored form.
                     let mut enabled = account(robot);
                     enabled["name"] = found.name.into();
                     self.ask(Method::PUT, &format!("robots/{}", found.id), Some(enabled), doing("enabling"), &[])
@@ -62,7 +62,7 @@ impl HarborClient {
             }
         };
         if !self.takes(robot).await? {
-            // Harbor makes a secret of its own with the account, and takes another one afterwards.
+            // Harbor generates a secret on creation; it can only be replaced afterwards.
             let secret = json!({ "secret": robot.secret.expose_secret() });
             self.ask(Method::PATCH, &format!("robots/{id}"), Some(secret), doing("setting the secret of"), &[]).await?;
             changed += 1;
@@ -70,7 +70,7 @@ impl HarborClient {
         Ok(changed)
     }
 
-    /// Whether the account logs in with its secret.
+    /// Whether the account can log in with its secret.
     async fn takes(&self, robot: &RobotAccount) -> Result<bool, RegistryError> {
         let access = RegistryAccess {
             username: Some(robot.login.clone()),
@@ -85,10 +85,10 @@ impl HarborClient {
     }
 }
 
-/// A robot account of the system, for all projects, that never ends.
+/// Builds a system-level robot account for all projects that never expires.
 fn account(robot: &RobotAccount) -> Value {
     let action = |action: &str| json!({ "resource": "repository", "action": action });
-    // Clients ask for both when they push.
+    // Clients request both permissions when they push.
     let access = if robot.may_push { vec![action("pull"), action("push")] } else { vec![action("pull")] };
     json!({
         "name": robot.name, "level": "system", "duration": -1, "disable": false,

@@ -1,4 +1,4 @@
-//! Who is served at once, who waits, and who is sent away: no client can take all that there is.
+//! Admission control: serves, queues or rejects connections so that no client can exhaust the server.
 
 use std::collections::HashMap;
 use std::net::{IpAddr, Ipv6Addr};
@@ -10,24 +10,24 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use super::body::{BodyMemory, WaitingBodies};
 use crate::pace::LeastRate;
 
-/// What a server gives at most.
+/// The resource limits of a server.
 #[derive(Clone, Debug)]
 pub struct ServerLimits {
-    /// Connections that are served at once.
+    /// The maximum number of connections served in parallel.
     pub connections: usize,
-    /// Connections that wait until one of those ends; further ones are closed.
+    /// The maximum number of queued connections; further ones are closed.
     pub waiting: usize,
-    /// Connections of one client, served and waiting. An IPv6 client is known by its network of 64 bits.
+    /// The maximum number of served and queued connections per client. IPv6 clients are identified by their /64 network.
     pub of_one_client: usize,
-    /// How long a connection waits before it is sent away.
+    /// How long a connection stays queued before it is rejected.
     pub turn: Duration,
-    /// For a TLS handshake, and for sending a client away.
+    /// Timeout for a TLS handshake, and for sending a rejection.
     pub handshake: Duration,
-    /// For a request's headers, the pause before them included.
+    /// Timeout for a request's headers, including the idle time before them.
     pub headers: Duration,
-    /// What a client must take of an answer.
+    /// The minimum rate at which a client must read a response.
     pub taken: LeastRate,
-    /// Bytes of memory for all blobs that are on their way; one client gets half of it at most.
+    /// Bytes of memory for all blobs in flight; one client gets at most half.
     pub memory: u64,
 }
 
@@ -46,13 +46,13 @@ impl Default for ServerLimits {
     }
 }
 
-/// Clients that are told at once that they cannot be served; further ones are closed without a word.
+/// The maximum number of rejections sent in parallel; further connections are closed without a response.
 const REFUSALS: usize = 32;
 
 pub(super) struct Admission {
     pub limits: ServerLimits,
     pub memory: BodyMemory,
-    /// For memory; for a place see [`Admission::is_crowded`].
+    /// Bodies waiting for memory. For connections waiting for a slot, see [`Admission::is_crowded`].
     pub short_of_memory: WaitingBodies,
     places: Arc<Semaphore>,
     waiting: Semaphore,
@@ -60,13 +60,13 @@ pub(super) struct Admission {
     clients: Mutex<HashMap<IpAddr, Weak<ClientConnections>>>,
 }
 
-/// What the connections of one client share.
+/// The state shared by the connections of one client.
 struct ClientConnections {
     connections: Arc<Semaphore>,
     memory: BodyMemory,
 }
 
-/// One connection of a client, until it is dropped.
+/// An admitted connection; counts against its client's limit until dropped.
 pub(super) struct AdmittedConnection {
     client: Arc<ClientConnections>,
     _connection: OwnedSemaphorePermit,
@@ -93,7 +93,7 @@ impl Admission {
         }
     }
 
-    /// Lets a connection in, unless its client has too many.
+    /// Admits a connection unless its client has too many.
     pub fn arrive(&self, peer: IpAddr) -> Option<AdmittedConnection> {
         let mut clients = self.clients.lock().unwrap_or_else(PoisonError::into_inner);
         clients.retain(|_, client| client.strong_count() > 0);
@@ -109,7 +109,7 @@ impl Admission {
         Some(AdmittedConnection { client, _connection: connection })
     }
 
-    /// A place among those that are served, when there is one in time.
+    /// Waits for a serving slot; returns `None` if none becomes free in time.
     pub async fn place(&self) -> Option<OwnedSemaphorePermit> {
         if let Ok(place) = self.places.clone().try_acquire_owned() {
             return Some(place);
@@ -118,18 +118,18 @@ impl Admission {
         tokio::time::timeout(self.limits.turn, self.places.clone().acquire_owned()).await.ok()?.ok()
     }
 
-    /// Whether somebody waits for a place, so that no connection should be kept for later requests.
+    /// Whether connections are queued, in which case keep-alive connections should be closed.
     pub fn is_crowded(&self) -> bool {
         self.waiting.available_permits() < self.limits.waiting
     }
 
-    /// The right to tell a client that it cannot be served.
+    /// Returns a permit to send a rejection to a client.
     pub fn refuse(&self) -> Option<OwnedSemaphorePermit> {
         self.refusals.clone().try_acquire_owned().ok()
     }
 }
 
-/// What tells clients apart: whoever has an IPv6 address has its whole network.
+/// Returns the key that identifies a client. An IPv6 client controls its whole network, so the network is the key.
 fn network(peer: IpAddr) -> IpAddr {
     match peer {
         IpAddr::V4(_) => peer,

@@ -1,4 +1,4 @@
-//! The answer to a request, as data (distribution specification, "Pull", "Content Discovery" and "Error Codes").
+//! Builds the response to a request as data (distribution specification, "Pull", "Content Discovery" and "Error Codes").
 
 use hyper::header::{
     ACCEPT_RANGES, ALLOW, CONTENT_LENGTH, CONTENT_RANGE, CONTENT_TYPE, ETAG, HeaderMap, HeaderName, HeaderValue,
@@ -13,28 +13,28 @@ use super::route::{RepositoryName, Route, RouteError, encode, route};
 use super::shelf::{Object, ServedRepository, Shelf};
 use crate::digest::Digest;
 
-/// Where a registry says what the digest of its answer is.
+/// The header with the digest of the response content.
 const CONTENT_DIGEST: HeaderName = HeaderName::from_static("docker-content-digest");
 
-/// By which older clients know a registry.
+/// The header by which older clients recognize a registry.
 const API_VERSION: HeaderName = HeaderName::from_static("docker-distribution-api-version");
 
-/// Where the list of referrers says which filter it is the result of.
+/// The header that names the filters applied to a list of referrers.
 const FILTERS_APPLIED: HeaderName = HeaderName::from_static("oci-filters-applied");
 
 /// The media type of lists of referrers (image specification, image-index.md).
 const INDEX: &str = "application/vnd.oci.image.index.v1+json";
 
-/// An answer to be sent.
+/// An HTTP response.
 #[derive(Debug)]
 pub struct Answer {
     pub status: StatusCode,
-    /// Content-Length and all else that belongs to the content included.
+    /// Includes Content-Length and all other content headers.
     pub headers: HeaderMap,
     pub content: AnswerBody,
 }
 
-/// What follows the headers.
+/// The response body.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AnswerBody {
     Nothing,
@@ -47,7 +47,7 @@ pub enum AnswerBody {
     },
 }
 
-/// What a registry of this shelf answers.
+/// Returns the response to a request for the contents of `shelf`.
 pub fn answer(shelf: &Shelf, method: &Method, path: &str, query: Option<&str>, headers: &HeaderMap) -> Answer {
     let answer = if *method == Method::GET || *method == Method::HEAD {
         match route(path, query) {
@@ -102,7 +102,7 @@ fn object(shelf: &Shelf, digest: Option<Digest>) -> Option<(Digest, &Object)> {
     digest.and_then(|digest| Some((digest, shelf.object(&digest)?)))
 }
 
-/// The answer with an object; without a selection it is one that is never sent in parts.
+/// Builds the response for an object. Without `selection`, the object does not support range requests.
 fn send(digest: Digest, object: &Object, selection: Option<RangeSelection>, headers: &HeaderMap) -> Answer {
     let mut answer = Answer::empty(StatusCode::OK);
     answer.set(CONTENT_DIGEST, &digest.to_string());
@@ -112,7 +112,7 @@ fn send(digest: Digest, object: &Object, selection: Option<RangeSelection>, head
         answer.headers.remove(CONTENT_LENGTH);
         return answer;
     }
-    // Layers are bytes to whoever asks for blobs; only manifests are told apart by their type.
+    // Blobs are served as opaque bytes; only manifests are distinguished by media type.
     let is_manifest = selection.is_none();
     answer.set(CONTENT_TYPE, &object.media_type);
     answer.headers.insert(ACCEPT_RANGES, HeaderValue::from_static(if is_manifest { "none" } else { "bytes" }));
@@ -130,12 +130,12 @@ fn send(digest: Digest, object: &Object, selection: Option<RangeSelection>, head
     answer
 }
 
-/// The entity tag of content with this digest; a strong one.
+/// Returns the strong ETag for content with this digest.
 fn tag(digest: &Digest) -> String {
     format!("\"{digest}\"")
 }
 
-/// Whether the client says that it has this content (RFC 9110, section 13.1.2).
+/// Whether the client already has this content, according to `If-None-Match` (RFC 9110, section 13.1.2).
 fn is_known(headers: &HeaderMap, digest: &Digest) -> bool {
     let own = tag(digest);
     let lists = headers.get_all(IF_NONE_MATCH).iter().filter_map(|list| list.to_str().ok());
@@ -158,7 +158,7 @@ fn referrers(repository: &ServedRepository, subject: &Digest, kind: Option<&str>
     answer
 }
 
-/// With the address of a list's next part.
+/// Adds the link to the next page of a list.
 fn linked(mut answer: Answer, path: &str, page: &PageRequest, next: Option<&str>, namespace: Option<&str>) -> Answer {
     if let (Some(next), Some(most)) = (next, page.most) {
         let namespace = namespace.map(|one| format!("&ns={}", encode(one))).unwrap_or_default();
@@ -184,7 +184,7 @@ impl Answer {
         Self { status, headers, content: AnswerBody::Nothing }
     }
 
-    /// Media types come from inventories; one that no header can hold is left out.
+    /// Sets a header, skipping invalid values: media types come from inventories and may not fit in a header.
     fn set(&mut self, name: HeaderName, value: &str) {
         if let Ok(value) = HeaderValue::from_str(value) {
             self.headers.insert(name, value);
@@ -207,7 +207,7 @@ pub(super) enum RequestRefusal {
     NoName,
     NoManifest,
     NoBlob,
-    /// This client, or all together, have as many connections as there can be.
+    /// The connection limit of this client or of the server is reached.
     Crowded,
     /// The content cannot be read any more.
     Unreadable,

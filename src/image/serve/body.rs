@@ -1,4 +1,4 @@
-//! A blob on its way to a client: read piece by piece as the client takes it, in bounded memory whatever the size.
+//! Streams a blob to a client in chunks, as fast as the client reads, in bounded memory.
 
 use std::io::{self, Read};
 use std::sync::Arc;
@@ -10,26 +10,25 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 use crate::digest::Digest;
 
-/// Where the served blobs lie.
+/// The storage of the served blobs.
 pub trait BlobSource: Send + Sync {
-    /// Opens a blob from this byte on. A reader that is opened from the first byte reports bytes that are not the blob's
-    /// as an error, at the latest at their end.
+    /// Opens a blob at this offset. A reader opened at offset 0 fails, at the latest at the end, if the content does not match the digest.
     fn open(&self, digest: &Digest, from: u64) -> io::Result<Box<dyn Read + Send>>;
 
-    /// Bytes of memory that such a reader holds.
+    /// Returns the bytes of memory that such a reader uses.
     fn reader_memory(&self, digest: &Digest) -> u64;
 }
 
-/// Bytes that are read at once.
+/// The chunk size in bytes.
 const PIECE: usize = 128 << 10;
 
-/// Of a body besides its reader: a piece that was read, and what the connection holds.
+/// The memory a body uses besides its reader: one chunk read ahead, plus the connection's buffers.
 const PIECES: u64 = 3 * PIECE as u64;
 
-/// In which memory for bodies is given out.
+/// The unit in which body memory is allocated.
 const UNIT: u64 = 64 << 10;
 
-/// How many bodies wait for memory, of all clients.
+/// The number of bodies waiting for memory, across all clients.
 #[derive(Clone, Debug, Default)]
 pub(super) struct WaitingBodies(Arc<AtomicUsize>);
 
@@ -44,7 +43,7 @@ impl WaitingBodies {
     }
 }
 
-/// One of them, until it is dropped.
+/// Counts as one waiting body until dropped.
 struct WaitingBody<'a>(&'a WaitingBodies);
 
 impl Drop for WaitingBody<'_> {
@@ -53,7 +52,7 @@ impl Drop for WaitingBody<'_> {
     }
 }
 
-/// Memory that all bodies share; a client waits until there is some for its own.
+/// The memory budget shared by all bodies; a client waits until enough is free.
 pub(super) struct BodyMemory {
     permits: Arc<Semaphore>,
     units: u32,
@@ -66,7 +65,7 @@ impl BodyMemory {
         Self { permits: Arc::new(Semaphore::new(units as usize)), units, waiting }
     }
 
-    /// Memory for one body. `None` never happens: the semaphore is not closed.
+    /// Reserves memory for one body. Never returns `None`, because the semaphore is never closed.
     async fn take(&self, bytes: u64) -> Option<OwnedSemaphorePermit> {
         let units = u32::try_from(bytes.div_ceil(UNIT)).unwrap_or(u32::MAX).clamp(1, self.units);
         let _one = self.waiting.one();
@@ -74,14 +73,14 @@ impl BodyMemory {
     }
 }
 
-/// What is left to be sent.
+/// The state of a body that is being sent.
 struct Sending {
     reader: Box<dyn Read + Send>,
     left: u64,
     _memory: [Option<OwnedSemaphorePermit>; 2],
 }
 
-/// Exactly `length` bytes of a blob from `from` on, or an error. `memory` is the client's, and that of all clients.
+/// Streams exactly `length` bytes of a blob from offset `from`, or fails. `memory` is the client's budget and the global one.
 pub(super) async fn open(
     source: Arc<dyn BlobSource>,
     memory: [&BodyMemory; 2],
@@ -98,15 +97,15 @@ pub(super) async fn open(
         if sending.left == 0 {
             return Ok(None);
         }
-        // Made here, where it is let go again: allocators keep what one thread takes and another one gives back.
+        // Allocate on the thread that frees the buffer: allocators retain memory that is freed on another thread.
         let piece = BytesMut::zeroed(usize::try_from(sending.left).unwrap_or(usize::MAX).min(PIECE));
         let read = tokio::task::spawn_blocking(move || next(sending, piece)).await;
         read.map_err(io::Error::other)?.map(Some)
     }))
 }
 
-/// The next piece. The last one is given only after the reader said that this is the end, since it is then that a blob's
-/// digest is checked: a client never gets the whole of a blob that is not what it should be.
+/// Reads the next chunk. The last chunk is returned only after the reader reports EOF, which is when the digest is verified. So a client
+/// never receives a complete corrupt blob.
 fn next(mut sending: Sending, mut piece: BytesMut) -> io::Result<(Bytes, Sending)> {
     sending.reader.read_exact(&mut piece)?;
     sending.left -= piece.len() as u64;
@@ -122,7 +121,7 @@ mod tests {
 
     use super::*;
 
-    /// A blob of sevens that is found to be wrong at its end.
+    /// A blob of sevens that can fail verification at its end.
     struct Sevens {
         wrong: bool,
     }

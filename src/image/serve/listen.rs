@@ -1,4 +1,4 @@
-//! Connections: accepted, served each by its own task, ended in good order.
+//! Accepts connections, serves each in its own task, and shuts down gracefully.
 
 use std::convert::Infallible;
 use std::io;
@@ -30,16 +30,16 @@ use super::patient::TimedStream;
 use super::shelf::Shelf;
 use crate::http_server;
 
-/// For what is under way when the server is told to stop.
+/// The grace period for requests in flight at shutdown.
 const FAREWELL: Duration = Duration::from_secs(10);
 
-/// Bytes of a request's headers, and of an answer that wait to be written.
+/// The buffer size in bytes for request headers and for pending response data.
 const BUFFER: usize = 32 << 10;
 
-/// Headers of a request.
+/// The maximum number of request headers.
 const MOST_HEADERS: usize = 64;
 
-/// A pause after a connection could not be accepted, for want of file descriptors most often.
+/// The delay after a failed accept, which usually means that file descriptors ran out.
 const BREATH: Duration = Duration::from_millis(100);
 
 /// A request that was answered.
@@ -52,18 +52,18 @@ pub struct Served {
     pub status: u16,
     /// Bytes of content that were sent.
     pub bytes: u64,
-    /// Why less was sent than was announced; `None` where all was, or the client went away.
+    /// Why the response was cut short; `None` if it was complete or the client disconnected.
     pub failure: Option<String>,
 }
 
-/// Told of every request when its answer has been sent or given up.
+/// A callback invoked for every request once its response is sent or aborted.
 pub type RequestWatcher = Arc<dyn Fn(Served) + Send + Sync>;
 
-/// A registry that is ready to be listened for.
+/// A configured registry server, ready to accept connections.
 pub struct RegistryServer {
     pub shelf: Shelf,
     pub source: Arc<dyn BlobSource>,
-    /// Plain HTTP where there is none.
+    /// `None` means plain HTTP.
     pub tls: Option<Arc<ServerConfig>>,
     pub watch: RequestWatcher,
     pub limits: ServerLimits,
@@ -77,7 +77,7 @@ struct ServerState {
     tls: Option<TlsAcceptor>,
 }
 
-/// What a connection gets.
+/// Whether a connection is served or rejected.
 #[derive(Clone)]
 enum ConnectionAnswer {
     Served(Arc<AdmittedConnection>),
@@ -85,7 +85,7 @@ enum ConnectionAnswer {
 }
 
 impl RegistryServer {
-    /// Answers until `stop` is set, and a little longer what is under way then.
+    /// Serves until `stop` is set, then gives requests in flight a grace period.
     pub async fn run(self, listener: TcpListener, mut stop: watch::Receiver<bool>) {
         let tls = self.tls.clone().map(TlsAcceptor::from);
         let admission = Admission::new(self.limits.clone());
@@ -109,12 +109,12 @@ impl RegistryServer {
     }
 }
 
-/// Waits until the server is told to stop. A sender that is gone tells so too.
+/// Waits for the stop signal. A dropped sender also counts as one.
 async fn told(stop: &mut watch::Receiver<bool>) {
     let _ = stop.wait_for(|stop| *stop).await;
 }
 
-/// Serves a connection when there is a place for it in time; else tells the client so, or hangs up.
+/// Serves a connection if a slot becomes free in time; otherwise sends a rejection or closes it.
 async fn admit(shared: Arc<ServerState>, stream: TcpStream, peer: IpAddr, stop: watch::Receiver<bool>) {
     let admission = &shared.admission;
     let guest = admission.arrive(peer);
@@ -139,7 +139,7 @@ async fn connection(
     match shared.tls.clone() {
         None => requests(shared, stream, peer, treatment, stop).await,
         Some(tls) => {
-            // A client that does not trust the certificate says so on its own side.
+            // A client that does not trust the certificate reports the error itself.
             let handshake = tokio::time::timeout(shared.admission.limits.handshake, tls.accept(stream));
             if let Ok(Ok(stream)) = handshake.await {
                 requests(shared, stream, peer, treatment, stop).await;
@@ -171,7 +171,7 @@ async fn requests<S>(
                     response(refusal.status, refusal.headers, text(refusal.content))
                 }
             };
-            // A connection that is kept for later requests takes the place of one that waits.
+            // A keep-alive connection would occupy a slot that a queued connection needs.
             if shared.admission.is_crowded() || response.status() == StatusCode::SERVICE_UNAVAILABLE {
                 response.headers_mut().insert(CONNECTION, HeaderValue::from_static("close"));
             }
@@ -179,7 +179,7 @@ async fn requests<S>(
         }
     });
     let mut connection = std::pin::pin!(builder.serve_connection(stream, service));
-    // A connection ends with an error where the client goes away, or the bundle cannot be read; the body tells of both.
+    // A connection fails if the client disconnects or the bundle cannot be read; the body reports both.
     tokio::select! {
         _ = connection.as_mut() => {}
         () = told(&mut stop) => {
@@ -243,13 +243,13 @@ fn response(status: StatusCode, headers: hyper::HeaderMap, body: SentBody) -> Re
     response
 }
 
-/// A body that tells of itself when it ends, whether it was sent or not.
+/// Wraps a body so that the request is reported when the body ends, whether or not it was fully sent.
 fn told_of(pieces: impl Stream<Item = io::Result<Bytes>> + Send + 'static, mut teller: RequestReport) -> SentBody {
     let frames = pieces.inspect(move |piece| teller.note(piece));
     StreamBody::new(frames.map_ok(Frame::data)).boxed_unsync()
 }
 
-/// Tells of a request when it goes.
+/// Reports a request when dropped.
 struct RequestReport {
     told: Served,
     watch: RequestWatcher,

@@ -1,24 +1,24 @@
-//! One part of a list: `n` and `last` (distribution specification, "Content Discovery").
+//! Pagination with `n` and `last` (distribution specification, "Content Discovery").
 
 use std::cmp::Ordering;
 
-/// Which part of a list is asked for.
+/// The requested page of a list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PageRequest {
-    /// At most this many; all where none is given.
+    /// The page size; `None` means all items.
     pub most: Option<usize>,
-    /// Those after this one, whether it is in the list or not.
+    /// Start after this item, which need not be in the list.
     pub after: Option<String>,
 }
 
-/// The order of lists: alphabetical, whatever the case; by case where that is all that differs.
+/// The sort order of lists: alphabetical and case-insensitive, with case as the tie-breaker.
 pub fn order(one: &str, other: &str) -> Ordering {
     let lower = |text: &str| text.to_ascii_lowercase();
     lower(one).cmp(&lower(other)).then_with(|| one.cmp(other))
 }
 
 impl PageRequest {
-    /// The part of a list in [`order`], and after which item the next part begins; `None` at the list's end.
+    /// Returns the page of a list sorted by [`order`], and the item after which the next page starts (`None` on the last page).
     pub fn of<'a>(&self, list: &[&'a str]) -> (Vec<&'a str>, Option<&'a str>) {
         let start = match &self.after {
             Some(after) => list.partition_point(|item| order(item, after) != Ordering::Greater),

@@ -1,4 +1,4 @@
-//! A connection that is given up when the other side takes hardly anything.
+//! Aborts connections whose client reads too slowly.
 
 use std::io;
 use std::pin::Pin;
@@ -11,7 +11,7 @@ use tokio::time::{Instant, Sleep};
 use super::body::WaitingBodies;
 use crate::pace::{LeastRate, Pace};
 
-/// So long a client may take nothing at all while others wait for the memory that it holds.
+/// How long a client may stall while others wait for the memory it uses.
 const WHILE_OTHERS_WAIT: Duration = Duration::from_secs(5);
 
 /// A stream whose writes fail when they are too slow.
@@ -19,9 +19,9 @@ pub(super) struct TimedStream<S> {
     stream: S,
     pace: Pace,
     others: WaitingBodies,
-    /// When patience ends, or is thought over; only meaningful while something waits.
+    /// When the write times out or is checked again; only meaningful while a write is blocked.
     end: Pin<Box<Sleep>>,
-    /// Since when something waits to be taken.
+    /// When the current write became blocked.
     since: Option<Instant>,
 }
 
@@ -105,7 +105,7 @@ mod tests {
 
     use super::*;
 
-    /// Writes so many bytes to a client that takes four of them in each five milliseconds.
+    /// Writes `bytes` bytes to a client that reads four bytes every five milliseconds.
     async fn written(bytes: usize, rate: LeastRate) -> io::Result<()> {
         let (near, mut far) = tokio::io::duplex(4);
         tokio::spawn(async move {

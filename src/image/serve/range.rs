@@ -1,20 +1,19 @@
-//! Which bytes of a blob a request asks for (RFC 9110, section 14).
+//! Range requests for blobs (RFC 9110, section 14).
 
-/// What to send of a blob.
+/// The part of a blob to send.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RangeSelection {
-    /// All of it.
+    /// The whole blob.
     Whole,
-    /// `length` bytes from `from` on; at least one, and none after the end.
+    /// `length` bytes from offset `from`; not empty, and within the blob.
     Part { from: u64, length: u64 },
-    /// None of the bytes asked for is there.
+    /// The range is not satisfiable.
     Nothing,
 }
 
-/// Reads a `Range` header for a blob of `size` bytes.
+/// Parses a `Range` header for a blob of `size` bytes.
 ///
-/// Headers that cannot be read, other units and several ranges at once are passed over, as the RFC allows: the answer is
-/// the whole blob then.
+/// Malformed headers, other units and multiple ranges are ignored, as the RFC allows, and select the whole blob.
 pub fn select(header: &str, size: u64) -> RangeSelection {
     let Some((unit, set)) = header.split_once('=') else { return RangeSelection::Whole };
     if !unit.trim().eq_ignore_ascii_case("bytes") || set.contains(',') {
@@ -40,7 +39,7 @@ enum Number {
     Wrong,
 }
 
-/// Digits only; a number that is too large is as good as the largest.
+/// Parses digits only, saturating on overflow.
 fn number(text: &str) -> Number {
     match text {
         "" => Number::None,

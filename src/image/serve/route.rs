@@ -1,4 +1,4 @@
-//! What a request asks for, told from its address (distribution specification, "Endpoints").
+//! Maps request URLs to endpoints (distribution specification, "Endpoints").
 
 use super::page::PageRequest;
 use crate::digest::Digest;
@@ -17,13 +17,13 @@ pub enum Route {
     Manifest(RepositoryName, RequestTarget),
     /// `/v2/<name>/blobs/<digest>`
     Blob(RepositoryName, Digest),
-    /// `/v2/<name>/referrers/<digest>`; with `artifactType`, those of this type alone.
+    /// `/v2/<name>/referrers/<digest>`, optionally filtered by `artifactType`.
     Referrers(RepositoryName, Digest, Option<String>),
-    /// An endpoint of pushing.
+    /// A push endpoint.
     Upload,
 }
 
-/// The name of a repository as it is asked for.
+/// A repository name as given in a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RepositoryName {
     pub path: String,
@@ -31,21 +31,21 @@ pub struct RepositoryName {
     pub namespace: Option<String>,
 }
 
-/// What of a repository is asked for.
+/// The requested tag or digest.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RequestTarget {
     Tag(String),
     Digest(Digest),
 }
 
-/// Why an address leads nowhere.
+/// Why a URL matches no route.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RouteError {
-    /// No endpoint of a registry.
+    /// Not a registry endpoint.
     Elsewhere,
-    /// The name is not one that a repository can have.
+    /// Invalid repository name.
     Name,
-    /// The digest is none that can be here: only SHA-256 is.
+    /// Invalid or unsupported digest; only SHA-256 is supported.
     Digest,
     /// Neither a tag nor a digest.
     Target,
@@ -53,10 +53,10 @@ pub enum RouteError {
     Page,
 }
 
-/// Longer names are no repository's here.
+/// The maximum length of a repository name.
 const LONGEST_NAME: usize = 255;
 
-/// Reads an address: path and query as they came.
+/// Parses the raw path and query of a request.
 pub fn route(path: &str, query: Option<&str>) -> Result<Route, RouteError> {
     let path = decode(path).ok_or(RouteError::Elsewhere)?;
     let query = Query::read(query.unwrap_or_default());
@@ -94,8 +94,8 @@ fn target(text: &str) -> Result<RequestTarget, RouteError> {
     parse_tag(text).map(RequestTarget::Tag).map_err(|_| RouteError::Target)
 }
 
-/// Whether a repository can have this name: lower-case letters and digits, in parts that `.`, `_`, `__` or dashes join,
-/// parts of a path between slashes (distribution specification, "Pulling manifests").
+/// Whether this is a valid repository name: slash-separated components of lowercase letters and digits, joined by `.`, `_`, `__` or dashes
+/// (distribution specification, "Pulling manifests").
 fn is_name(name: &str) -> bool {
     let joined = |component: &str| {
         let mut words = component.split(|letter: char| letter.is_ascii_lowercase() || letter.is_ascii_digit());
@@ -106,7 +106,7 @@ fn is_name(name: &str) -> bool {
     name.len() <= LONGEST_NAME && name.split('/').all(joined)
 }
 
-/// The parameters that mean something here; the last of each counts.
+/// The supported query parameters; the last occurrence of each wins.
 #[derive(Default)]
 struct Query {
     most: Option<String>,
@@ -143,7 +143,7 @@ impl Query {
     }
 }
 
-/// Text in which `%41` stands for `A` (RFC 3986, section 2.1); `None` where it is not UTF-8.
+/// Percent-decodes text (RFC 3986, section 2.1); `None` if the result is not UTF-8.
 fn decode(text: &str) -> Option<String> {
     if !text.contains('%') {
         return Some(text.to_owned());
@@ -170,7 +170,7 @@ fn decode(text: &str) -> Option<String> {
     String::from_utf8(bytes).ok()
 }
 
-/// Text as it stands in a query, so that [`route`] reads it back.
+/// Percent-encodes text for a query, so that [`route`] can decode it.
 pub(super) fn encode(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for byte in text.bytes() {

@@ -1,4 +1,4 @@
-//! What is on offer: repositories with tags and digests, and nothing that cannot be read.
+//! The catalog of served content: repositories with their tags and digests, limited to what is readable.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
@@ -13,7 +13,7 @@ use crate::oci::{Image, Reference};
 #[derive(Debug, Default)]
 pub struct Shelf {
     repositories: BTreeMap<String, ServedRepository>,
-    /// Names without their registry, as far as only one registry has them → the whole name.
+    /// Maps a name without its registry to the full name, if only one registry has that name.
     short: HashMap<String, Option<String>>,
     objects: HashMap<Digest, Object>,
 }
@@ -21,15 +21,15 @@ pub struct Shelf {
 /// One repository.
 #[derive(Debug, Default)]
 pub struct ServedRepository {
-    /// Sorted as lists are.
+    /// Sorted in list order.
     tags: Vec<(String, Digest)>,
     manifests: HashSet<Digest>,
     blobs: HashSet<Digest>,
-    /// What refers to a manifest, by the manifest.
+    /// Referrers, keyed by their subject.
     referrers: HashMap<Digest, Vec<Referrer>>,
 }
 
-/// Something with a digest.
+/// An object addressed by digest.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Object {
     /// Bytes.
@@ -38,7 +38,7 @@ pub struct Object {
 }
 
 impl Shelf {
-    /// What of an inventory can be read; `is_here` says whether a blob can.
+    /// Builds the catalog from the readable parts of an inventory. `is_here` tells whether a blob is readable.
     pub fn of(inventory: &Inventory, is_here: impl Fn(&Digest) -> bool) -> Self {
         let mut shelf = Self::default();
         for blob in inventory.blobs.iter().filter(|blob| is_here(&blob.digest)) {
@@ -46,7 +46,7 @@ impl Shelf {
             shelf.objects.insert(blob.digest, object);
         }
         for image in &inventory.images {
-            // References were checked when the inventory was; one that cannot be read is one that nobody can ask for.
+            // References were validated with the inventory, and no client could request an unparsable one.
             if let Ok(reference) = image.reference.parse::<Reference>() {
                 shelf.add(&reference, image);
             }
@@ -77,7 +77,7 @@ impl Shelf {
         repository.blobs.extend(image.blobs().filter(|one| here(one)));
     }
 
-    /// Notes that a manifest names another as its subject, wherever that manifest is.
+    /// Records a referrer of `subject` in every repository that contains the referrer.
     pub fn refer(&mut self, subject: Digest, referrer: &Referrer) {
         for repository in self.repositories.values_mut().filter(|one| one.manifests.contains(&referrer.digest)) {
             let known = repository.referrers.entry(subject).or_default();
@@ -93,8 +93,7 @@ impl Shelf {
         all.into_iter().filter_map(|digest| Some((digest, self.objects.get(&digest)?)))
     }
 
-    /// The repository that is asked for: by its whole name; with a namespace by its path in there; without one by its path
-    /// alone, where only one registry has such a repository.
+    /// Looks up a repository by its full name, by namespace and path, or by path alone if only one registry has that path.
     pub fn repository(&self, name: &RepositoryName) -> Option<&ServedRepository> {
         let whole = match &name.namespace {
             Some(namespace) => self.repositories.get(&format!("{namespace}/{}", name.path)),
@@ -107,14 +106,14 @@ impl Shelf {
         whole.or_else(|| self.repositories.get(&name.path)).or_else(short)
     }
 
-    /// Whole names, sorted as lists are.
+    /// Returns the full repository names in list order.
     pub fn names(&self) -> Vec<&str> {
         let mut names: Vec<&str> = self.repositories.keys().map(String::as_str).collect();
         names.sort_by(|one, other| order(one, other));
         names
     }
 
-    /// What is known of something that a repository has.
+    /// Returns the size and media type of an object.
     pub fn object(&self, digest: &Digest) -> Option<&Object> {
         self.objects.get(digest)
     }
@@ -125,12 +124,12 @@ impl ServedRepository {
         self.tags.iter().find(|(known, _)| known == tag).map(|(_, digest)| *digest)
     }
 
-    /// Sorted as lists are.
+    /// Returns the tags in list order.
     pub fn tags(&self) -> Vec<&str> {
         self.tags.iter().map(|(tag, _)| tag.as_str()).collect()
     }
 
-    /// The index or manifest that a tag or digest stands for.
+    /// Resolves a tag or digest to an index or manifest.
     pub fn manifest(&self, target: &RequestTarget) -> Option<Digest> {
         match target {
             RequestTarget::Tag(tag) => self.tag(tag),
@@ -143,7 +142,7 @@ impl ServedRepository {
         self.blobs.contains(digest)
     }
 
-    /// What refers to this manifest.
+    /// Returns the referrers of this manifest.
     pub fn referrers(&self, subject: &Digest) -> &[Referrer] {
         self.referrers.get(subject).map(Vec::as_slice).unwrap_or_default()
     }
@@ -158,7 +157,7 @@ pub(super) mod tests {
 
     pub const MANIFEST: &str = "application/vnd.oci.image.manifest.v1+json";
 
-    /// An inventory of images of one platform, with a config and a layer that all share.
+    /// Builds an inventory of single-platform images that share one config and one layer.
     pub fn inventory(references: &[&str]) -> Inventory {
         let mut blobs = Vec::new();
         let mut blob = |media_type: &str, content: &str| {

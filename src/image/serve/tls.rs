@@ -1,4 +1,4 @@
-//! The certificate of a registry that is served here.
+//! TLS configuration for the built-in registry server.
 
 use std::sync::Arc;
 
@@ -20,7 +20,7 @@ pub enum CertificateError {
     Pair { reason: String },
 }
 
-/// A configuration with a certificate, those of the authorities between it and its root, and its key; PEM.
+/// Builds a server configuration from a PEM certificate, followed by its intermediate CAs, and its PEM key.
 pub fn server_config(certificate: &str, key: &SecretString) -> Result<Arc<ServerConfig>, CertificateError> {
     let chain = certificates(certificate).map_err(CertificateError::Certificate)?;
     let key = PrivateKeyDer::from_pem_slice(key.expose_secret().as_bytes()).map_err(|_| CertificateError::NoKey)?;
