@@ -1,10 +1,10 @@
-//! The time of hosts: zone and servers.
+//! Time zone and NTP configuration of hosts.
 
 use super::shell;
 use crate::cluster::{Cluster, Host};
 use crate::host::part::Part;
 
-/// What the cluster file says about time. Nothing where it says nothing.
+/// Returns the parts that apply the cluster file's time settings; empty if it has none.
 pub fn parts(cluster: &Cluster, host: &Host) -> Vec<Part> {
     let system = &cluster.spec.system;
     let mut parts = Vec::new();
@@ -25,7 +25,7 @@ pub fn parts(cluster: &Cluster, host: &Host) -> Vec<Part> {
     parts
 }
 
-/// Whom a host asks, and whether the others ask it. A host of the cluster goes by its address.
+/// Returns a host's NTP servers, and whether it serves time to the other hosts. Cluster hosts are given by address.
 fn servers(cluster: &Cluster, host: &Host) -> (String, bool) {
     let named = &cluster.spec.system.ntp_servers;
     let is = |server: &String, host: &Host| {

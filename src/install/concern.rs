@@ -1,8 +1,8 @@
-//! What a concern of a cluster says about itself: a network plugin, a registry, a container runtime, a load balancer, …
+//! The description of one concern of a cluster: a network plugin, a registry, a container runtime, a load balancer, …
 //!
-//! A concern is one value of data and plain functions, in one file. What it has nothing to say about stays as in [`NOTHING`].
-//! [`super::concerns`] knows all of them, and goes over them wherever something is asked of a whole cluster: the checks before
-//! an installation, the completeness of a bundle, removal, status, the support bundle, certificates and templates.
+//! A concern is a single value of data and plain functions, defined in one file. Unused fields default to [`NOTHING`]. [`super::concerns`]
+//! lists all concerns and iterates over them for cluster-wide operations: preflight checks, bundle completeness, removal, status, the
+//! support bundle, certificates and templates.
 
 use super::certs::on_hosts::CertificatePath;
 use super::fields::ClusterField;
@@ -19,35 +19,35 @@ use crate::host::part::Part;
 pub struct Concern {
     /// `network/flannel`.
     pub name: &'static str,
-    /// The hosts that have a share in it.
+    /// The hosts that it applies to.
     pub scope: ConcernHosts,
-    /// Settings of the cluster file that it does not act upon.
+    /// Reports the cluster file settings that it does not support.
     pub refuses: fn(&Cluster, &mut Refusals),
-    /// What becomes of its fields of the cluster file that change on a running cluster.
+    /// How changes to its cluster file fields are handled on a running cluster.
     pub fields: &'static [ClusterField],
-    /// Programs of the bundle that its hosts get, by their names in the inventory.
+    /// The bundle binaries installed on its hosts, by inventory name.
     pub components: &'static [&'static str],
-    /// Images that a host asks for.
+    /// The images that a host pulls.
     pub images: fn(&Cluster, &Host) -> Vec<Needed>,
     /// Ports that it listens on.
     pub ports: fn(&Cluster, &Host) -> Vec<Port>,
-    /// Programs of the operating system that it calls.
+    /// The operating system commands that it calls.
     pub commands: &'static [Tool],
-    /// What the kernel must have.
+    /// The required kernel features.
     pub kernel: fn(&Cluster) -> Vec<KernelFeature>,
-    /// Directories that it fills, the programs' own aside.
+    /// The directories that it fills, apart from those for binaries.
     pub room: fn(&Cluster) -> Vec<FilledFolder>,
-    /// The directory of its data, which is marked and emptied by `kk` alone.
+    /// Its data directory, which only `kk` marks and empties.
     pub data: Option<&'static ProgramFolder>,
-    /// What makes it hold on a host.
+    /// Returns the step that installs it on a host.
     pub install: fn(&Inputs, &Host) -> Result<Option<Step>, InstallError>,
-    /// What the cluster waits for before it counts as ready; asked on a control plane.
+    /// The readiness checks for the cluster; run on a control plane.
     pub ready: fn(&Cluster) -> Vec<Part>,
-    /// Services of systemd that run on its hosts, without `.service`.
+    /// The systemd services on its hosts, without `.service`.
     pub services: &'static [&'static str],
     /// Lines for the script of `kk status`, whose functions are in `status.sh`.
     pub status: fn(&Cluster, &Host) -> String,
-    /// Files of the support bundle, with the commands that print them. Logs of its services are taken in any case.
+    /// Files for the support bundle, with the commands that produce them. The logs of its services are always included.
     pub support: fn(&Cluster, &Host) -> Vec<(&'static str, String)>,
     /// What it leaves on a host, besides its data.
     pub leaves: Leftovers,
@@ -57,7 +57,7 @@ pub struct Concern {
     pub templates: &'static [BuiltInTemplate],
 }
 
-/// A concern that says nothing.
+/// The default values for a concern.
 pub const NOTHING: Concern = Concern {
     name: "",
     scope: ConcernHosts::Every,
@@ -80,7 +80,7 @@ pub const NOTHING: Concern = Concern {
     templates: &[],
 };
 
-/// The hosts that have a share in a concern.
+/// The hosts that a concern applies to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ConcernHosts {
     Every,
@@ -91,7 +91,7 @@ pub enum ConcernHosts {
 }
 
 impl ConcernHosts {
-    /// The hosts of a cluster file.
+    /// Returns the matching hosts of a cluster file.
     pub fn hosts(self, cluster: &Cluster) -> Vec<&Host> {
         match self {
             Self::Every => cluster.spec.hosts.iter().collect(),
@@ -101,7 +101,7 @@ impl ConcernHosts {
         }
     }
 
-    /// Whether a host is one of them.
+    /// Whether a host is in this scope.
     pub fn has(self, cluster: &Cluster, host: &Host) -> bool {
         let is = |role| cluster.has_role(&host.name, role);
         match self {
@@ -127,9 +127,9 @@ impl ConcernHosts {
 #[derive(Clone, Copy, Debug)]
 pub struct Port {
     pub number: u16,
-    /// Who listens there: "the API server".
+    /// The listener, for messages: "the API server".
     pub what: &'static str,
-    /// Name of the process, as the kernel cuts it: 15 bytes.
+    /// The process name, truncated to 15 bytes as in the kernel.
     pub process: &'static str,
 }
 
@@ -139,19 +139,19 @@ impl Port {
     }
 }
 
-/// A command, its package on Debian and its kin, and on Red Hat's.
+/// A command, its package on Debian-based systems, and its package on Red Hat-based systems.
 pub type Tool = (&'static str, &'static str, &'static str);
 
-/// Something that a kernel may lack.
+/// A feature that a kernel may lack.
 #[derive(Clone, Copy, Debug)]
 pub struct KernelFeature {
-    /// As the facts of a host name it: see [`crate::host::Facts::features`].
+    /// The name used in host facts: see [`crate::host::Facts::features`].
     pub name: &'static str,
-    /// The module that brings it.
+    /// The kernel module that provides it.
     pub module: &'static str,
     /// Why it is needed: "flannel's backend is vxlan".
     pub because: &'static str,
-    /// The setting that does without it: "set kubernetes.proxyMode to nftables". `None` where there is none.
+    /// The setting that avoids the need for it, if any: "set kubernetes.proxyMode to nftables".
     pub instead: Option<&'static str>,
 }
 
@@ -187,20 +187,20 @@ pub enum FilledBy {
     AllImages,
 }
 
-/// What is taken away when a host is cleaned.
+/// What is removed when a host is cleaned.
 #[derive(Clone, Copy, Debug)]
 pub struct Leftovers {
-    /// Files, and directories with all that is in them.
+    /// Files and directories, removed recursively.
     pub paths: &'static [&'static str],
     /// Network interfaces.
     pub links: &'static [&'static str],
-    /// Beginnings of the names of iptables' chains. Rules of other chains that have these words go too.
+    /// Name prefixes of iptables chains. Rules in other chains that contain these strings are removed too.
     pub chains: &'static [&'static str],
-    /// Beginnings of the names of sets of addresses (ipset), which rules of these chains ask.
+    /// Name prefixes of the ipsets used by these chains.
     pub sets: &'static [&'static str],
-    /// Tables of nftables, with their families.
+    /// nftables tables, with their families.
     pub tables: &'static [&'static str],
-    /// Protocols by which routes are marked, as `ip route` takes them.
+    /// Route protocols, as accepted by `ip route`.
     pub routes: &'static [&'static str],
 }
 

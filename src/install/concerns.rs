@@ -1,4 +1,4 @@
-//! All concerns of a cluster, and what they say together. Nothing here knows one of them by name, but for the two lists.
+//! All concerns of a cluster and their combined results. Only the two lists refer to individual concerns.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ use super::{
 };
 use crate::cluster::{Cluster, EtcdKind, Host, LoadBalancer, NetworkPlugin, RegistryKind};
 
-/// What every cluster has, whatever its file chooses.
+/// The concerns of every cluster, regardless of its cluster file.
 const ALWAYS: [&Concern; 8] = [
     &connector::CONNECTOR,
     &os::SYSTEM,
@@ -25,10 +25,10 @@ const ALWAYS: [&Concern; 8] = [
     &kubernetes::KUBERNETES,
     &network::NETWORK,
 ];
-/// Concerns that every cluster has and that need a network between pods.
+/// The concerns of every cluster that need the pod network.
 const ABOVE: [&Concern; 3] = [&dns::DNS, &monitoring::MONITORING, &addons::ADDONS];
 
-/// The concerns of a cluster file. Choices that `kk` does not install have none; they are refused.
+/// Returns the concerns selected by a cluster file. Options that `kk` does not install have no concern and are rejected.
 pub fn chosen(cluster: &Cluster) -> impl Iterator<Item = &'static Concern> {
     let spec = &cluster.spec;
     let choices = [
@@ -46,7 +46,7 @@ pub fn chosen(cluster: &Cluster) -> impl Iterator<Item = &'static Concern> {
 
 /// Every concern that a cluster can have.
 pub fn all() -> impl Iterator<Item = &'static Concern> {
-    // The others are other names of these.
+    // The other kinds are aliases of these.
     let registries = [RegistryKind::Distribution, RegistryKind::Harbor];
     ALWAYS
         .into_iter()
@@ -59,17 +59,17 @@ pub fn all() -> impl Iterator<Item = &'static Concern> {
         .chain(ABOVE)
 }
 
-/// The concerns that a host has a share in.
+/// Returns the concerns that apply to a host.
 pub fn on<'a>(cluster: &'a Cluster, host: &'a Host) -> impl Iterator<Item = &'static Concern> + 'a {
     chosen(cluster).filter(|concern| concern.scope.has(cluster, host))
 }
 
-/// Everything in the file that would have to be ignored, so that a job can refuse instead.
+/// Returns the unsupported settings in the file, so that a job can reject them instead of ignoring them.
 pub fn unsupported(cluster: &Cluster) -> Vec<Unsupported> {
     refusals(cluster).refused
 }
 
-/// Everything in the file that has no effect here, and that nobody will miss.
+/// Returns the settings in the file that have no effect and are safe to ignore.
 pub fn passed_over(cluster: &Cluster) -> Vec<Unsupported> {
     refusals(cluster).noted
 }
@@ -80,19 +80,19 @@ fn refusals(cluster: &Cluster) -> Refusals {
     found
 }
 
-/// The images that a host asks for as soon as it starts.
+/// Returns the images that a host pulls at startup.
 pub fn images_of(cluster: &Cluster, host: &Host) -> Vec<Needed> {
     on(cluster, host).flat_map(|concern| (concern.images)(cluster, host)).filter(|needed| needed.at_start).collect()
 }
 
-/// The images of pods that may come to be on any node.
+/// Returns the images of pods that may be scheduled on any node.
 pub fn images_of_any(cluster: &Cluster) -> Vec<Needed> {
     let mut all = images(cluster);
     all.retain(|needed| !needed.at_start);
     all
 }
 
-/// Every image that the cluster asks for.
+/// Returns every image that the cluster needs.
 pub fn images(cluster: &Cluster) -> Vec<Needed> {
     let nodes = cluster.nodes();
     let of = |host: &Host| on(cluster, host).flat_map(|concern| (concern.images)(cluster, host)).collect::<Vec<_>>();
@@ -102,22 +102,22 @@ pub fn images(cluster: &Cluster) -> Vec<Needed> {
     all
 }
 
-/// Every place on hosts where a certificate may lie: what is not there is passed over.
+/// Returns every possible certificate path on hosts; missing files are skipped later.
 pub fn certificates() -> Vec<&'static CertificatePath> {
     all().flat_map(|concern| concern.certificates).collect()
 }
 
-/// The data directories of all programs that hosts of this scope may have.
+/// Returns the data directories of all concerns that hosts of this scope may have.
 pub fn data_folders(scope: ConcernHosts) -> Vec<&'static ProgramFolder> {
     all().filter(|concern| concern.scope == scope).filter_map(|concern| concern.data).collect()
 }
 
-/// Services that may run on hosts of this scope, in the order in which they start.
+/// Returns the services that may run on hosts of this scope, in start order.
 pub fn services(scope: ConcernHosts) -> Vec<&'static str> {
     all().filter(|concern| concern.scope == scope).flat_map(|concern| concern.services.iter().copied()).collect()
 }
 
-/// What may have been left on hosts of this scope, by whatever the cluster file chose before.
+/// Returns the possible leftovers on hosts of this scope, from any earlier choice in the cluster file.
 pub fn leaves(scope: ConcernHosts, what: impl Fn(&Concern) -> &'static [&'static str]) -> Vec<&'static str> {
     all().filter(|concern| concern.scope == scope).flat_map(|concern| what(concern).iter().copied()).collect()
 }
@@ -129,10 +129,8 @@ pub fn built_in_templates() -> Vec<BuiltInTemplate> {
     all
 }
 
-/// The built-in templates, those in `overrides` (name → text) replaced.
-///
-/// # Errors
-/// A template of the user's that is no template, with its name and line.
+/// Returns the built-in templates, with those in `overrides` (name → text) replaced. Fails with the name and line if a user's template is
+/// invalid.
 pub fn templates(overrides: &BTreeMap<String, String>) -> Result<Templates, InstallError> {
     Templates::new(&built_in_templates(), overrides)
 }

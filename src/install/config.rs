@@ -1,4 +1,4 @@
-//! Configuration documents: merging a user's settings over ours, and writing them.
+//! Configuration documents: merges user settings over kk's, and serializes them.
 
 use secrecy::SecretString;
 use serde_json::{Map, Value};
@@ -8,7 +8,7 @@ use crate::cluster::expose;
 use crate::host::part::Part;
 use crate::host::printable;
 
-/// Lays `over` upon `base`: objects are merged key by key, everything else is replaced.
+/// Merges `over` into `base`: objects are merged key by key, everything else is replaced.
 pub fn merge(base: &mut Map<String, Value>, over: &Map<String, Value>) {
     for (key, value) in over {
         match (base.get_mut(key), value) {
@@ -20,12 +20,12 @@ pub fn merge(base: &mut Map<String, Value>, over: &Map<String, Value>) {
     }
 }
 
-/// A file of settings with those of the user's in them. Where any of them is a secret, so is the file.
+/// Returns a configuration file that includes user settings. The file is secret if any of them is.
 pub fn file(path: &str, text: String, settings: &[Value]) -> Part {
     secret_where(settings.iter().any(expose::holds_secret), path, text)
 }
 
-/// A systemd unit, whose template may be the user's and name a password.
+/// Returns a systemd unit file, which is secret if it contains a password from a user's template.
 pub fn unit(path: &str, text: String) -> Part {
     secret_where(expose::unit_holds_secret(&text), path, text)
 }
@@ -37,12 +37,12 @@ fn secret_where(secret: bool, path: &str, text: String) -> Part {
     }
 }
 
-/// Several documents as one YAML stream, in a form that Kubernetes' YAML reader takes as it is meant.
+/// Serializes documents as one YAML stream that the Kubernetes YAML parser reads unambiguously.
 pub fn yaml_stream(what: &'static str, documents: &[Value]) -> Result<String, InstallError> {
     let mut text = String::new();
     for document in documents {
         let json = document.to_string();
-        // Some letters end a line for one reader of YAML and not for the other. JSON, which is YAML too, has escapes for them.
+        // YAML parsers disagree on which characters end a line. JSON, which is valid YAML, can escape them.
         let written = match printable(&json) {
             escaped if escaped != json => escaped,
             _ => serde_saphyr::to_string(document)
@@ -57,8 +57,8 @@ pub fn yaml_stream(what: &'static str, documents: &[Value]) -> Result<String, In
     Ok(text)
 }
 
-/// `flag=value` texts as kubeadm's `extraArgs` (kubeadm.k8s.io/v1beta4): a list of names and values. The user's take the place of ours,
-/// and not of each other: an API server takes several `service-account-issuer`.
+/// Converts `flag=value` strings to kubeadm's `extraArgs` (kubeadm.k8s.io/v1beta4), a list of names and values. User flags override kk's
+/// but not each other: an API server accepts several `service-account-issuer` flags.
 pub fn extra_args(args: &[String], base: &[(&str, String)]) -> Value {
     let users: Vec<(&str, &str)> = args
         .iter()

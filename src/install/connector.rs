@@ -1,11 +1,11 @@
-//! How `kk` reaches hosts: nothing on them depends on it.
+//! The settings for how `kk` connects to hosts. Nothing on the hosts depends on them.
 
 use super::concern::{Concern, NOTHING};
 use super::fields::{ClusterField, elsewhere};
 
 const REACHED: &str = "only `kk` uses it, to connect to the host";
 
-/// The way to a host has no share in it.
+/// The connection settings, which install nothing on any host.
 pub const CONNECTOR: Concern = Concern { name: "connector", fields: FIELDS, ..NOTHING };
 
 const FIELDS: &[ClusterField] =

@@ -16,10 +16,10 @@ use crate::host::Step;
 use crate::host::part::file_changes::FileChange;
 use crate::host::part::{Content, Part};
 
-/// How a Corefile says that the hosts' own name servers are to be asked.
+/// The Corefile's forward target for the hosts' own name servers.
 const HOSTS_OWN: &str = RESOLV_CONF;
 
-/// CoreDNS, which kubeadm brings.
+/// CoreDNS, which kubeadm installs.
 pub const DNS: Concern = Concern {
     name: "dns",
     scope: ConcernHosts::Nodes,
@@ -31,7 +31,7 @@ pub const DNS: Concern = Concern {
         let image = Needed::of_release("registry.k8s.io/coredns/coredns", version, "DNS in the cluster");
         vec![Needed { at_start: false, ..image }]
     },
-    // Without a network its pods cannot start.
+    // CoreDNS pods cannot start without a pod network.
     ready: |cluster| match cluster.spec.network.plugin.is_addon() {
         true => Vec::new(),
         false => vec![everywhere::coredns_runs()],
@@ -59,8 +59,7 @@ fn refuses(cluster: &Cluster, found: &mut Refusals) {
     );
 }
 
-/// CoreDNS has the Corefile of the site. kubeadm brings one of its own. `None` where somebody has written another one by hand, and the
-/// cluster file says nothing of DNS.
+/// Replaces kubeadm's Corefile with the site's. Returns `None` if the Corefile was edited by hand and the cluster file has no DNS settings.
 pub fn configured(inputs: &Inputs) -> Result<Option<Step>, InstallError> {
     let dns = &inputs.cluster.spec.dns;
     let upstream = match dns.coredns.upstream_dns_servers.as_slice() {
@@ -71,7 +70,7 @@ pub fn configured(inputs: &Inputs) -> Result<Option<Step>, InstallError> {
         "Corefile",
         json!({
             "domain": dns_domain(inputs.cluster),
-            // Those of the cache on nodes, which there is none of, are CoreDNS's too.
+            // There is no node-local DNS cache, so CoreDNS serves its zones too.
             "external_zones": dns.coredns.external_zones.iter().chain(&dns.nodelocaldns.external_zones).collect::<Vec<_>>(),
             "additional": dns.coredns.additional_configs.trim_end(),
             "rewrite": dns.coredns.rewrite_block.trim_end(),
@@ -94,7 +93,7 @@ pub fn configured(inputs: &Inputs) -> Result<Option<Step>, InstallError> {
     Ok(Some(Step::new("network/dns", "Configure CoreDNS for the site", vec![part])))
 }
 
-/// Whether neither the cluster file nor a template of the site has anything for CoreDNS.
+/// Whether neither the cluster file nor a site template configures CoreDNS.
 fn says_nothing(inputs: &Inputs) -> bool {
     let Dns { dns_etc_hosts, node_etc_hosts: _, coredns, nodelocaldns } = &inputs.cluster.spec.dns;
     let Coredns { additional_configs, external_zones, rewrite_block, upstream_dns_servers } = coredns;
@@ -106,10 +105,10 @@ fn says_nothing(inputs: &Inputs) -> bool {
         && nodelocaldns.external_zones.is_empty()
 }
 
-/// Whether a Corefile is neither kubeadm's nor kk's. An earlier kk left the Corefile alone, and sites wrote their settings into it. kk's
-/// says the same as kubeadm's, and has other indents.
+/// Whether a Corefile is neither kubeadm's nor kk's. Sites installed by an earlier kk, which left the Corefile alone, may have edited it.
+/// kk's differs from kubeadm's only in indentation.
 fn is_hand_made(now: &str, usual: &str, domain: &str) -> bool {
-    // Releases of kubeadm differ in the second of these; kk takes the first away where there is no name server.
+    // The second line varies between kubeadm releases; kk removes the first if there is no name server.
     let optional = [
         format!(" forward . {HOSTS_OWN} {{ max_concurrent 1000 }}"),
         format!(" {{ disable success {domain} disable denial {domain} }}"),
@@ -121,20 +120,20 @@ fn is_hand_made(now: &str, usual: &str, domain: &str) -> bool {
     words(now) != words(usual) && !now.contains("\n        lameduck 5s\n")
 }
 
-/// Where CoreDNS sends questions for names outside the cluster, where the hosts' own name servers are to answer them.
+/// Where CoreDNS forwards queries for external names that the hosts' name servers should answer.
 ///
-/// CoreDNS reads the file that the kubelet gives its pod, and runs on any node. It ends at once where that names no server, and where it
-/// names a loopback address, which is the pod itself.
+/// CoreDNS can run on any node, and reads the resolver file that the kubelet gives its pod. It exits immediately if that file lists no
+/// server, or a loopback address, which would be the pod itself.
 #[derive(Debug, PartialEq, Eq)]
 enum Upstream {
     /// The file is usable on every node.
     HostsOwn,
-    /// It is not. These servers are named on some.
+    /// The file is unusable on some nodes; these servers are listed on others.
     Named(Vec<String>),
     Nobody,
 }
 
-/// More servers than this are refused by CoreDNS's plugin forward.
+/// The CoreDNS forward plugin rejects more servers than this.
 const MOST_SERVERS: usize = 15;
 
 impl Upstream {
@@ -160,7 +159,7 @@ fn is_usable(server: &str) -> bool {
     address.is_ok_and(|address| !address.is_loopback() && !address.is_unspecified())
 }
 
-/// The Corefile with what its lines `forward … /etc/resolv.conf` come to.
+/// Rewrites the `forward … /etc/resolv.conf` lines of a Corefile for this upstream.
 fn forwarded(corefile: &str, upstream: &Upstream) -> String {
     let mut out = String::with_capacity(corefile.len());
     let mut dropped = false;
@@ -190,7 +189,7 @@ mod tests {
     use crate::install::kubernetes::running_settings::{LiveCluster, LiveConfigMap};
     use crate::plan::tests::{cluster, with_inputs};
 
-    /// The Corefile for a cluster that runs with this one; `None` where that stays.
+    /// Returns the new Corefile for a cluster whose current one is `now`; `None` if it is kept.
     fn corefile(cluster: &Cluster, now: Option<&str>) -> Option<String> {
         let data = now.map(|text| ("Corefile".to_owned(), text.to_owned())).into_iter().collect();
         let map = LiveConfigMap { data, ..LiveConfigMap::default() };
@@ -232,7 +231,7 @@ mod tests {
             corefile(&cluster, Some(&format!("{KUBEADMS}corp.example:53 {{\n    forward . 192.0.2.53\n}}\n"))),
             None
         );
-        // Who names a setting wants all of them to be those of the file.
+        // Once the cluster file has any DNS setting, the whole Corefile is generated from it.
         cluster.spec.dns.dns_etc_hosts = "192.0.2.9 git.corp".into();
         assert!(corefile(&cluster, Some(&own)).unwrap().contains("192.0.2.9 git.corp"));
     }

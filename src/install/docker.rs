@@ -1,9 +1,9 @@
-//! Docker's engine, for what runs in containers beside Kubernetes: Harbor.
+//! Docker Engine for containers that run outside Kubernetes, namely Harbor.
 //!
-//! Nothing of it has a name that another Docker's things have: its programs and settings are in [`HOME`], and its services are
-//! [`UNIT`] and [`CONTAINERD`]. So this containerd is no node's, and a removal takes away what `kk` has brought alone.
+//! It shares no names with any other Docker installation: its binaries and configuration are in [`HOME`], and its services are [`UNIT`] and
+//! [`CONTAINERD`]. So this containerd is separate from a node's, and removal deletes only what `kk` installed.
 //!
-//! containerd is a service of its own, so that containers of a Docker that was killed can be ended before the next one starts.
+//! containerd is a separate service, so that the containers of a killed Docker can be stopped before Docker starts again.
 
 use std::net::Ipv4Addr;
 
@@ -19,26 +19,26 @@ use crate::digest::Digest;
 use crate::host::Step;
 use crate::host::part::{Archive, Part};
 
-/// Where its programs and its settings are.
+/// The directory for its binaries and configuration.
 pub const HOME: &str = "/usr/local/lib/kk/docker";
 
-/// Its service.
+/// The systemd unit of this Docker.
 pub const UNIT: &str = "harbor-docker.service";
 
 /// The service that runs its containers.
 const CONTAINERD: &str = "harbor-containerd.service";
 const SOCKET: &str = "/run/harbor-containerd/containerd.sock";
 
-/// The programs before all others, for scripts and units.
+/// The `PATH` for scripts and units, with these binaries first.
 pub const PATH: &str = "/usr/local/lib/kk/docker/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-/// Not where another Docker has it.
+/// Differs from the data directory of any other Docker.
 const USUAL_DATA: &str = "/var/lib/harbor-docker";
 
-/// Where nodes have theirs, as everywhere.
+/// Docker's standard data directory, used on nodes.
 pub const USUAL_DATA_OF_NODES: &str = "/var/lib/docker";
 
-/// Where it keeps images and containers.
+/// The directory for images and containers.
 pub const DATA: ProgramFolder = ProgramFolder {
     name: "docker",
     field: "spec.registry.dockerDataDir",
@@ -47,7 +47,7 @@ pub const DATA: ProgramFolder = ProgramFolder {
     names: "buildkit containerd containers image network overlay2 plugins runtimes swarm tmp trust volumes engine-id",
 };
 
-/// The engine and its Compose.
+/// Docker Engine and Compose.
 pub const DOCKER: Concern = Concern {
     name: "docker",
     scope: ConcernHosts::Registry,
@@ -80,15 +80,15 @@ pub const DOCKER: Concern = Concern {
     ..NOTHING
 };
 
-/// Harbor's images, unpacked; about 1.6 GB, and half as much while they are loaded.
+/// Disk space for Harbor's unpacked images: about 1.6 GB, plus half of that while they are loaded.
 const IMAGES: u64 = 2_400 << 20;
 
-/// The engine that a cluster file needs beside Kubernetes.
+/// Returns the Docker concern if the cluster file needs an engine outside Kubernetes.
 pub fn of(cluster: &Cluster) -> Option<&'static Concern> {
     (cluster.spec.registry.kind.is_harbor() && !cluster.registry_hosts().is_empty()).then_some(&DOCKER)
 }
 
-/// The directory of the Docker on a host, which is Harbor's or that of a node.
+/// Returns the data directory of a host's Docker, which is either Harbor's or the node's.
 pub fn data_on(cluster: &Cluster, host: &Host) -> String {
     let of_node =
         cluster.spec.kubernetes.container_manager == ContainerManager::Docker && ConcernHosts::Nodes.has(cluster, host);
@@ -105,7 +105,7 @@ fn data_folder(cluster: &Cluster) -> &str {
     }
 }
 
-/// Docker, running.
+/// Installs and starts Docker.
 fn install(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     let component = inputs.component("docker", host)?;
     let (data, networks) = (data_folder(inputs.cluster), Networks::of(inputs.cluster));
@@ -143,26 +143,26 @@ fn install(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     Ok(Step::new("docker/install", format!("Install Docker {}", component.version), parts))
 }
 
-/// What Docker leaves in the kernel when it stops: bridges, and rules that lead to them. A Docker of somebody else's keeps its own.
+/// Removes the bridges and rules that a stopped Docker leaves in the kernel. Those of another Docker installation are kept.
 pub(super) fn no_network() -> Part {
     const NETWORK: &str = include_str!("remove_docker_network.sh");
     let script = |call: &str| format!("kk_home={HOME}\n{NETWORK}{call}");
     Part::command("Remove Docker's network", script("kk_is_gone"), script("kk_remove"))
 }
 
-/// Docker's own networks. It takes the first range that no interface of the host has, which may be one that the site routes
-/// elsewhere; so they are chosen here, away from all that the cluster file names.
+/// Docker's networks. By default Docker takes the first range unused by the host's interfaces, which the site may route elsewhere. So kk
+/// picks ranges that overlap nothing in the cluster file.
 #[derive(Debug, PartialEq, Eq)]
 struct Networks {
-    /// Address of the bridge, with its prefix.
+    /// The bridge address, with its prefix length.
     bridge: String,
-    /// What networks of Compose are cut from.
+    /// The address pool for Compose networks.
     pool: String,
-    /// The first three numbers of the addresses of Harbor's containers.
+    /// The first three octets of the addresses of Harbor's containers.
     harbor: String,
 }
 
-/// The first three numbers of the addresses of Harbor's containers: `172.31.64`.
+/// Returns the first three octets of the addresses of Harbor's containers: `172.31.64`.
 pub fn network_of_harbor(cluster: &Cluster) -> String {
     Networks::of(cluster).harbor
 }
@@ -174,7 +174,7 @@ impl Networks {
         let ranges = [&spec.network.kube_pods_cidr, &spec.network.kube_service_cidr, &spec.registry.bridge_ip];
         let named = hosts.chain(ranges.into_iter().flat_map(|range| range.split(',')));
         let taken: Vec<(u32, u32)> = named.filter_map(range).collect();
-        // RFC 1918 has sixteen such ranges; the first is as likely as any to be a site's own.
+        // RFC 1918 has sixteen such ranges; a site may well use the first one.
         let free = (17..32).rev().find(|second| {
             let (first, last) =
                 (u32::from(Ipv4Addr::new(172, *second, 0, 0)), u32::from(Ipv4Addr::new(172, *second, 255, 255)));
@@ -189,7 +189,7 @@ impl Networks {
     }
 }
 
-/// First and last address of `198.51.100.0/24`, or of an address alone; `None` for IPv6 and everything else.
+/// Returns the first and last address of a CIDR such as `198.51.100.0/24`, or of a single address; `None` for anything but IPv4.
 fn range(text: &str) -> Option<(u32, u32)> {
     let (address, bits) = text.trim().split_once('/').unwrap_or((text.trim(), "32"));
     let (address, bits) = (u32::from(address.parse::<Ipv4Addr>().ok()?), bits.parse::<u32>().ok()?);

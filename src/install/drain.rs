@@ -1,5 +1,5 @@
-//! Draining a node: permanently, or for a while, after which it takes pods again. What kk has cordoned for a while bears a mark, so that a
-//! node which somebody else has cordoned stays so.
+//! Drains nodes, permanently or temporarily. kk annotates the nodes that it cordons temporarily, so that it never uncordons a node that an
+//! administrator cordoned.
 
 use std::fmt;
 use std::time::Duration;
@@ -9,23 +9,23 @@ use super::shell::{self, patiently};
 use crate::host::part::Part;
 use crate::host::{Step, quote};
 
-/// How long an API server that begins may refuse what it is asked.
+/// How long to retry while a starting API server rejects requests.
 const PATIENCE: Duration = Duration::from_secs(60);
 const MOVE_DNS: &str = include_str!("drain_dns.sh");
-/// An annotation of nodes that kk has cordoned, as long as they are.
+/// The annotation on nodes that are currently cordoned by kk.
 pub const MARK: &str = "kk.dev/cordoned-for";
 
-/// What a node is emptied for. It takes pods again once it says that it has it.
+/// The reason for a drain. The node is uncordoned once it reports this state.
 #[derive(Clone, Copy, Debug)]
 pub enum Goal<'a> {
-    /// A release of Kubernetes: `v1.36.3`.
+    /// A Kubernetes version: `v1.36.3`.
     Release(&'a str),
-    /// A container runtime, as nodes name it: `containerd`.
+    /// A container runtime, as nodes report it: `containerd`.
     Runtime(&'a str),
 }
 
 impl Goal<'_> {
-    /// Where a node says what it has, and a pattern of the shell for it.
+    /// Returns the node field that reports the goal, and a shell pattern for its expected value.
     fn said(self) -> (&'static str, String) {
         match self {
             Self::Release(version) => ("{.status.nodeInfo.kubeletVersion}", version.to_owned()),
@@ -34,8 +34,7 @@ impl Goal<'_> {
     }
 }
 
-/// Empties a node: it takes no more pods, and those that it has move elsewhere, as far as their budgets of disruption let
-/// them. `force`: pods that nothing starts again elsewhere are deleted.
+/// Cordons a node and evicts its pods, respecting PodDisruptionBudgets. With `force`, pods without a controller are deleted.
 pub fn drain(node: &str, limit: Duration, force: bool) -> Step {
     let word = quote(node);
     let exists = format!("node=$({KUBECTL} get node {word} --ignore-not-found -o name)");
@@ -67,12 +66,12 @@ pub fn drain(node: &str, limit: Duration, force: bool) -> Step {
     Step::new("nodes/drain", format!("Drain node {node}"), vec![cordon, empty])
 }
 
-/// There on the host that the cluster is worked on from while a node is emptied and takes no pods.
+/// The marker file that exists on the host running kubectl while a node is drained and cordoned.
 fn drained(node: &str) -> String {
     format!("/run/kk/drained-{node}")
 }
 
-/// Empties a node, unless it has what it would be emptied for.
+/// Drains a node unless it has already reached the goal.
 pub fn drain_for(node: &str, goal: Goal, limit: Duration, force: bool) -> Step {
     let (said, pattern) = goal.said();
     let done = format!("case $({}) in {pattern}) exit 0 ;; esac", field(node, said));
@@ -83,8 +82,7 @@ pub fn drain_for(node: &str, goal: Goal, limit: Duration, force: bool) -> Step {
         }
     }
     if let Some(Part::Command(cordon)) = step.parts.first_mut() {
-        // Both at once: a mark on a node that takes pods would later be taken for one on a node that somebody else has
-        // cordoned.
+        // Set both in one patch. An annotation on a schedulable node would later make kk mistake an administrator's cordon for its own.
         cordon.apply = patch(node, "\"upgrade\"", "true");
     }
     for part in &mut step.parts {
@@ -97,8 +95,8 @@ pub fn drain_for(node: &str, goal: Goal, limit: Duration, force: bool) -> Step {
     step.about(node)
 }
 
-/// A node that is left out takes no pods. Kubernetes takes a host that has just died for ready, for most of a minute, and kubeadm
-/// does not begin where the pod that it tries out is sent there.
+/// Cordons a node that is skipped. Kubernetes reports a dead host as Ready for almost a minute, and kubeadm refuses to start if its test
+/// pod is scheduled there.
 pub fn cordon_left_out(node: &str) -> Step {
     let found = format!(
         "{KUBECTL} get node {} --ignore-not-found -o 'jsonpath={{.metadata.name}} {{.spec.unschedulable}}' || echo '?'",
@@ -112,7 +110,7 @@ pub fn cordon_left_out(node: &str) -> Step {
     Step::new("upgrade/set-aside", format!("Cordon {node}"), vec![part.settling(PATIENCE)]).about(node)
 }
 
-/// The node has what it was emptied for and is ready, and it takes pods again if it was kk that kept them away.
+/// Waits until the node has reached the goal and is Ready, then uncordons it if kk cordoned it.
 pub fn uncordon_when_ready(node: &str, goal: Goal) -> Step {
     let (said, pattern) = goal.said();
     let (Goal::Release(name) | Goal::Runtime(name)) = goal;
@@ -127,8 +125,8 @@ pub fn uncordon_when_ready(node: &str, goal: Goal) -> Step {
     Step::new("upgrade/back", format!("Uncordon {node}"), vec![ready, uncordon(node)]).about(node)
 }
 
-/// A node that was emptied for nothing takes pods again, and so does one that is ready with this release. One that has the
-/// release and is not ready is left alone.
+/// Uncordons a node that was drained but not upgraded, or that is Ready with this version. A node that has the version but is not Ready
+/// stays cordoned.
 pub fn uncordon_rest(node: &str, version: &str) -> Step {
     let mut part = uncordon(node);
     if let Part::Command(command) = &mut part {
@@ -149,24 +147,24 @@ fn uncordon(node: &str) -> Part {
     .settling(PATIENCE)
 }
 
-/// A pod a line: its namespace, its name, the kind of what made it, its phase, and whether it may run on a node that takes no
-/// more pods (Kubernetes, "Taints and Tolerations": no key or no effect stands for all).
+/// Prints one pod per line: namespace, name, owner kind, phase, and whether it tolerates a cordoned node (Kubernetes, "Taints and
+/// Tolerations": an empty key or effect matches all).
 const POD: &str = "{{range .items}}{{.metadata.namespace}} {{.metadata.name}} \
     {{with .metadata.ownerReferences}}{{(index . 0).kind}}{{else}}<none>{{end}} {{.status.phase}}\
     {{range .spec.tolerations}}{{if and (or (not .key) (eq .key \"node.kubernetes.io/unschedulable\")) \
     (or (not .effect) (eq .effect \"NoSchedule\"))}} comes-back{{end}}{{end}}{{\"\\n\"}}{{end}}";
 
-/// A command that lists the pods on a node; [`read_pods`] reads what it prints.
+/// Returns a command that lists the pods on a node; [`read_pods`] parses its output.
 pub fn pods(node: &str) -> String {
     format!("{KUBECTL} get pods --all-namespaces --field-selector spec.nodeName={} -o go-template='{POD}'", quote(node))
 }
 
-/// A pod on a node, as far as emptying the node depends on it.
+/// The properties of a pod that matter for draining its node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PodOnNode {
     pub namespace: String,
     pub name: String,
-    /// Kind of what made it; `None` where nobody would make it again.
+    /// The kind of its owner; `None` if no controller would recreate it.
     pub owner: Option<String>,
     pub phase: String,
 }
@@ -184,7 +182,7 @@ impl fmt::Display for PodOnNode {
     }
 }
 
-/// Reads the lines of [`pods`]; a line that is none is passed over.
+/// Parses the output of [`pods`], skipping invalid lines.
 pub fn read_pods(text: &str) -> Vec<PodOnNode> {
     let pod = |line: &str| {
         let mut words = line.split_ascii_whitespace().map(str::to_owned);
@@ -195,7 +193,7 @@ pub fn read_pods(text: &str) -> Vec<PodOnNode> {
     text.lines().filter_map(pod).collect()
 }
 
-/// Sets kk's mark of a node and whether it takes no pods, at once; both as JSON.
+/// Sets kk's annotation and the `unschedulable` field of a node in one patch. Both values are JSON.
 fn patch(node: &str, mark: &str, unschedulable: &str) -> String {
     let node = quote(node);
     format!(
@@ -203,7 +201,7 @@ fn patch(node: &str, mark: &str, unschedulable: &str) -> String {
     )
 }
 
-/// A question whose failure is no empty answer: the check fails then.
+/// Reads a field of a node. A failed query fails the check instead of yielding an empty value.
 fn field(node: &str, path: &str) -> String {
     let node = quote(node);
     format!("{KUBECTL} get node {node} -o 'jsonpath={path}' || echo '?'")
@@ -242,7 +240,7 @@ mod tests {
         assert!(!holds("return 1"), "a question that fails is no answer");
     }
 
-    /// What is asked of the API before node4 is drained, where CoreDNS has these pods at one look after the other.
+    /// Returns the API calls made before node4 is drained, given the CoreDNS pods seen at each successive poll.
     fn asked_for_dns(looks: &[&str], eviction: &str) -> String {
         let folder = tempfile::tempdir().unwrap();
         for (number, pods) in looks.iter().enumerate() {

@@ -1,5 +1,5 @@
-//! Nodes that have Docker when they are adopted. Their containers go on running, and `kk`'s Docker takes them over with the same data
-//! directory and the same containerd: Docker calls that live restore.
+//! Adoption of nodes that run Docker. Their containers keep running, and `kk`'s Docker takes them over with the same data directory and
+//! containerd (Docker's live restore).
 
 use super::{Obstacle, to_containerd};
 use crate::cluster::Cluster;
@@ -8,21 +8,21 @@ use crate::install::runtime::docker::{ADOPTED, DATA, SETTINGS};
 use crate::install::{folders, shell};
 use crate::printable;
 
-/// What a node says of its Docker.
+/// The state of Docker on a node.
 #[derive(Debug, Default)]
 pub struct AdoptedDocker {
-    /// Empty where it does not answer.
+    /// Empty if Docker does not respond.
     version: String,
     data: String,
     storage_driver: String,
-    /// It has started a containerd of its own, which ends with it.
+    /// Docker started its own containerd, which stops together with it.
     own_containerd: bool,
-    /// Containers that run and are not pods.
+    /// Running containers that do not belong to pods.
     others: String,
 }
 
 impl AdoptedDocker {
-    /// Takes a line of `look.sh`, whose key had `docker-` before it.
+    /// Parses a line of `look.sh` output, with the `docker-` prefix removed from its key.
     pub(super) fn read(&mut self, key: &str, value: &str) {
         let value = printable::value(value.trim());
         match key {
@@ -35,7 +35,7 @@ impl AdoptedDocker {
         }
     }
 
-    /// Why a Docker of this version could not take the containers over.
+    /// Returns the reasons why Docker version `wanted` cannot take over the containers.
     pub fn obstacles(&self, cluster: &Cluster, wanted: &str) -> Vec<Obstacle> {
         let Self { version, data, storage_driver, others, .. } = self;
         if version.is_empty() {
@@ -43,7 +43,7 @@ impl AdoptedDocker {
         }
         let mut found = Vec::new();
         let mut add = |what: String, hint| found.push(Obstacle { what, hint });
-        // Docker promises live restore among the patches of one minor release.
+        // Docker supports live restore only between patch releases of one minor version.
         if !version.split('.').take(2).eq(wanted.split('.').take(2)) {
             let hint =
                 "export a bundle with the running release of Docker: spec.components.containerRuntimes of the manifest";
@@ -71,7 +71,7 @@ fn script(call: &str) -> String {
     format!("{values}{}{call}", include_str!("docker.sh"))
 }
 
-/// The containers of the node outlive its Docker from now on.
+/// Enables live restore, so that the node's containers survive when Docker stops.
 pub(super) fn prepared(cluster: &Cluster) -> [Part; 3] {
     [
         Part::command("Let containers outlive their Docker", script("kk_restores"), script("kk_restore")),

@@ -1,4 +1,4 @@
-//! Nodes of a cluster that `kk` did not make: what they run, and how they become nodes that it knows.
+//! Adoption of nodes that `kk` did not install: inspects what they run and brings them under its management.
 
 mod docker;
 
@@ -18,7 +18,7 @@ use crate::host::part::Part;
 use crate::printable;
 use docker::AdoptedDocker;
 
-/// What keeps a host from being adopted.
+/// A reason why a host cannot be adopted.
 #[derive(Debug)]
 pub struct Obstacle {
     pub what: String,
@@ -30,28 +30,29 @@ fn to_containerd() -> &'static str {
     "move the node to containerd first: drain it, and let its kubelet use containerd's socket"
 }
 
-/// What such a node says.
+/// The inspected state of a node to adopt.
 #[derive(Default)]
 pub struct AdoptedNode {
-    /// With its `v`.
+    /// The kubelet version, with the `v` prefix.
     pub kubelet: String,
     /// The socket of its container runtime: `unix:///run/containerd/containerd.sock`.
     runtime: String,
     docker: AdoptedDocker,
-    /// Whether etcd runs there, and its release without a `v`.
+    /// The etcd version without the `v` prefix, if etcd runs on the node.
     pub etcd: Option<String>,
-    /// Where that keeps its data.
+    /// The data directory of etcd.
     pub etcd_data: String,
     keys: BTreeMap<String, String>,
 }
 
-/// Asks a node; `keys`: for the authorities' keys too, which control planes have. [`parse`] reads the answer, which then holds secrets.
+/// Returns the script that inspects a node; [`parse`] reads its output. With `keys`, it also prints the CA keys of a control plane, so the
+/// output contains secrets.
 pub fn look_script(keys: bool) -> String {
     let keys = if keys { "yes" } else { "" };
     format!("{}{}", shell::values(&[("keys", keys)]), include_str!("look.sh"))
 }
 
-/// Reads what the script printed.
+/// Parses the script's output.
 pub fn parse(answer: &str) -> AdoptedNode {
     let mut seen = AdoptedNode::default();
     let mut etcd = (false, String::new());
@@ -77,7 +78,7 @@ pub fn parse(answer: &str) -> AdoptedNode {
 }
 
 impl AdoptedNode {
-    /// Why the runtime of the cluster file cannot take the place of the node's. `docker`: the version in the bundle.
+    /// Returns the reasons why the cluster file's runtime cannot replace the node's. `docker` is the version in the bundle.
     pub fn obstacles_of_runtime(&self, cluster: &Cluster, docker: Option<&str>) -> Vec<Obstacle> {
         let is_docker = self.runtime.contains("cri-dockerd");
         let is_containerd = self.runtime.is_empty() || self.runtime.contains("containerd");
@@ -85,7 +86,7 @@ impl AdoptedNode {
         let (what, hint) = match (is_docker, is_containerd, wants_docker) {
             (true, _, true) => return self.docker.obstacles(cluster, docker.unwrap_or_default()),
             (false, true, false) => return Vec::new(),
-            // So it is with a file of KubeKey that names no runtime.
+            // This happens with a KubeKey file that specifies no runtime.
             (true, _, false) => (
                 "its container runtime is Docker".into(),
                 "set spec.kubernetes.containerManager to docker. After the adoption, kk cri migrate moves nodes to containerd",
@@ -98,7 +99,7 @@ impl AdoptedNode {
         vec![Obstacle { what, hint }]
     }
 
-    /// The authorities, where the host has all of them; else the name of the file that is missing.
+    /// Returns the CAs if the host has all of them, else the name of the missing file.
     pub fn authorities(&self) -> Result<Adopted, String> {
         let text = |name: &str| self.keys.get(name).cloned().ok_or_else(|| name.to_owned());
         let pair = |name: &str| {
@@ -114,7 +115,7 @@ impl AdoptedNode {
     }
 }
 
-/// A member of etcd goes on as a service of kk's, with its data, its name and its addresses. The others decide meanwhile.
+/// Converts an etcd member into a service managed by kk, keeping its data, name and addresses. The other members keep the quorum meanwhile.
 pub fn etcd_member(inputs: &Inputs, host: &Host) -> Result<Vec<Step>, InstallError> {
     let script = |call: &str| format!("{}{call}", include_str!("etcd.sh"));
     let ended =
@@ -124,7 +125,7 @@ pub fn etcd_member(inputs: &Inputs, host: &Host) -> Result<Vec<Step>, InstallErr
     Ok(vec![Step::new("adopt/etcd", "Move etcd to a service of kk", vec![ended, data]), etcd::start(inputs, host)?])
 }
 
-/// From then on `kk` takes the host for a node that it knows.
+/// Marks the host as a node managed by `kk`.
 pub fn node(cluster: &Cluster) -> Step {
     let known = Part::command(
         "Record that the host is a node",
@@ -139,7 +140,7 @@ pub fn node(cluster: &Cluster) -> Step {
     Step::new("adopt/node", "Adopt the node", parts)
 }
 
-/// Where KubeKey has installed the registry, its images are those of kk's, which takes its place when the cluster file is applied.
+/// Reuses the images of a registry installed by KubeKey for kk's registry, which replaces it when the cluster file is applied.
 pub fn registry(cluster: &Cluster) -> Step {
     let data = folders::adopted_of(cluster, &registry::distribution::DATA, "/etc/kubekey/registry/config.yaml");
     Step::new("adopt/registry", "Adopt the registry", vec![data])

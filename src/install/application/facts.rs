@@ -12,12 +12,12 @@ use crate::install::release::Tools;
 use crate::install::shell;
 use crate::printable;
 
-/// A script whose output [`ClusterState::read`] reads.
+/// Returns the script whose output [`ClusterState::read`] parses.
 pub fn state_script(name: &str, tools: &Tools) -> String {
     format!("{}{}{}", shell::values(&[("name", name)]), tools.functions(), include_str!("facts.sh"))
 }
 
-/// The cluster around one application. `None` in a field means that the account may not see it.
+/// The cluster state relevant to one application. A field is `None` if the account is not allowed to read it.
 #[derive(Clone, Debug, Default)]
 pub struct ClusterState {
     pub cluster: ClusterFacts,
@@ -51,7 +51,7 @@ pub struct Node {
 }
 
 impl ClusterState {
-    /// Reads the output of [`state_script`]; `None` if it is invalid.
+    /// Parses the output of [`state_script`]; `None` if it is invalid.
     pub fn read(answer: &str) -> Option<Self> {
         let mut told: BTreeMap<&str, String> = BTreeMap::new();
         for line in answer.lines() {
@@ -90,7 +90,7 @@ fn words<const N: usize>(line: &str) -> Option<[&str; N]> {
     line.split(' ').collect::<Vec<_>>().try_into().ok()
 }
 
-/// A line: name, whether it is ready, whether it is cordoned, the effects of its taints, its labels as JSON.
+/// Parses a line with: name, Ready, cordoned, taint effects, labels as JSON.
 fn node(line: &str) -> Option<Node> {
     let [_, ready, cordoned, effects, labels] = line.splitn(5, '|').collect::<Vec<_>>().try_into().ok()?;
     let tainted = effects.split(' ').any(|effect| ["NoSchedule", "NoExecute"].contains(&effect));
@@ -98,13 +98,13 @@ fn node(line: &str) -> Option<Node> {
         .then(|| Node { tainted, labels: serde_json::from_str(labels).unwrap_or_default() })
 }
 
-/// A line: name, whether volumes can grow, whether it is the default one.
+/// Parses a line with: name, whether volumes can be expanded, whether it is the default.
 fn storage_class(line: &str) -> Option<(String, bool)> {
     let [name, grows, _] = words(line)?;
     Some((name.to_owned(), grows == "true"))
 }
 
-/// A line: name, StorageClass, size.
+/// Parses a line with: name, StorageClass, size.
 fn claim(line: &str) -> Option<(String, VolumeClaim)> {
     let [name, storage_class, size] = words(line)?;
     let text = printable::value;
@@ -120,7 +120,7 @@ struct ServerVersion {
 }
 
 impl ServerVersion {
-    /// Providers write `34+`.
+    /// Cloud providers report versions such as `34+`.
     fn numbers(&self) -> (u64, u64) {
         let number =
             |text: &str| text.trim_end_matches(|last: char| !last.is_ascii_digit()).parse().unwrap_or_default();
@@ -128,7 +128,7 @@ impl ServerVersion {
     }
 }
 
-/// The class to name in Ingress objects: none where the cluster has a default one.
+/// Returns the class to set in Ingress objects; `None` if the cluster has a default class.
 fn ingress_class(lines: &str) -> Option<String> {
     let mut classes = lines.lines().map(|line| line.split_once(' ').unwrap_or((line, "")));
     let first = classes.clone().next()?;

@@ -1,4 +1,4 @@
-//! What an application needs from a cluster, and the steps on hosts that serve it. [`crate::kube`] changes the application itself.
+//! An application's requirements on a cluster, and its supporting steps on hosts. [`crate::kube`] changes the application itself.
 
 mod facts;
 mod needs;
@@ -17,22 +17,22 @@ pub use needs::{doubts, fits, troubles};
 pub use version::{store_pod, version};
 pub use volumes::Resized;
 
-/// A script that prints the namespaces of all applications, one a line.
+/// Returns a script that prints the namespaces of all applications, one per line.
 pub fn all(tools: &Tools) -> String {
     format!("{}{}", tools.functions(), include_str!("all.sh"))
 }
 
-/// The release of an application's stores.
+/// Returns the release name for an application's stores.
 pub fn stores(name: &str) -> String {
     format!("{name}-stores")
 }
 
-/// The release of a chart.
+/// Returns the release name for a chart.
 pub fn of_chart(name: &str, chart: &str) -> String {
     format!("{name}-{chart}")
 }
 
-/// Helm for applications, on a control plane.
+/// Installs Helm for applications on a control plane.
 pub fn helm(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     let folder = Directory { path: HelmHome::Applications.folder().into(), mode: 0o700, owner: "root".into() };
     let parts = vec![Part::Directory(folder), release::helm(inputs, host, HelmHome::Applications)?];

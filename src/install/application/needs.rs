@@ -1,4 +1,4 @@
-//! What keeps a version of an application from running on a cluster: told before anything changes. Pure.
+//! Checks, before any change, whether an application version can run on a cluster. No I/O.
 
 use semver::{Version, VersionReq};
 
@@ -7,7 +7,7 @@ use super::volumes::Resized;
 use crate::application::fill::KnownSettings;
 use crate::application::{Service, Spread, VersionRecord, invalid_values};
 
-/// Everything that is in the way, a sentence each. `name` is the application's at the site.
+/// Returns one sentence per blocking problem. `name` is the application's name at the site.
 pub fn troubles(
     name: &str,
     record: &VersionRecord,
@@ -55,7 +55,7 @@ pub fn troubles(
     troubles
 }
 
-/// Node ports that others have, and addresses without an ingress controller.
+/// Finds node ports that are already taken, and addresses that lack an ingress controller.
 fn network(name: &str, service: &str, one: &Service, known: &KnownSettings, state: &ClusterState) -> Vec<String> {
     let mut troubles = Vec::new();
     for port in one.all_ports() {
@@ -79,12 +79,12 @@ fn unserved(service: &str, one: &Service, known: &KnownSettings, state: &Cluster
     Some(format!("{service} has the address {address}, and the cluster has no ingress controller"))
 }
 
-/// A single port with an address and a node port has always been deployed without an ingress controller.
+/// A single port with both an address and a node port can be deployed without an ingress controller.
 fn has_fallback(one: &Service, known: &KnownSettings) -> bool {
     !known.word(&one.node_port).is_empty()
 }
 
-/// Whether enough nodes take the pods. A patch may let them run on tainted ones.
+/// Checks that enough nodes can run the pods. A patch may allow them on tainted nodes.
 fn placement(service: &str, one: &Service, known: &KnownSettings, state: &ClusterState) -> Option<String> {
     let (labels, replicas) = (one.node_labels(known), one.replicas(known) as usize);
     let needed = if one.spread == Some(Spread::SeparateHosts) { replicas } else { replicas.min(labels.len()).min(1) };
@@ -97,7 +97,7 @@ fn placement(service: &str, one: &Service, known: &KnownSettings, state: &Cluste
     })
 }
 
-/// What is no reason to refuse, and what the account may not see, a sentence each.
+/// Returns one sentence per warning: non-blocking problems, and state that the account may not read.
 pub fn doubts(record: &VersionRecord, known: &KnownSettings, state: &ClusterState) -> Vec<String> {
     let (spec, needs) = (&record.application, &record.application.needs);
     let mut unchecked: Vec<String> =
@@ -116,7 +116,7 @@ pub fn doubts(record: &VersionRecord, known: &KnownSettings, state: &ClusterStat
     unchecked
 }
 
-/// Whether a version of Kubernetes is among those that are needed. Providers append something to it.
+/// Whether a Kubernetes version meets the requirement. Ignores suffixes added by cloud providers.
 pub fn fits(needed: &str, version: &str) -> bool {
     let plain = version.trim_start_matches('v').split(['-', '+']).next().unwrap_or_default();
     let (Ok(needed), Ok(version)) = (VersionReq::parse(needed), Version::parse(plain)) else { return true };

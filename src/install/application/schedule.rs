@@ -1,4 +1,5 @@
-//! Scheduled backups of an application: a systemd timer on one host runs a copy of `kk app backup` with the rights of one namespace.
+//! Scheduled backups of an application: a systemd timer on one host runs `kk app backup` from a copy of the binary, with permissions for
+//! one namespace.
 
 use std::time::Duration;
 
@@ -10,7 +11,7 @@ use crate::digest::Digest;
 use crate::host::part::{Absent, BundleFile, Directory, Part, Unit};
 use crate::host::{Step, quote};
 
-/// The copy of `kk`, and kubectl on a host that is not a node.
+/// The directory for the copy of `kk`, and for kubectl on a host that is not a node.
 pub const BINARIES: &str = "/usr/local/lib/kk-app-backup";
 const STATE: &str = "/var/lib/kk/app-backups";
 const DAY: u64 = 24 * 3600;
@@ -31,7 +32,7 @@ pub fn service(name: &str) -> String {
     format!("kk-app-backup-{name}.service")
 }
 
-/// Seconds between two backups; `None` where there is no schedule.
+/// Returns the seconds between backups; `None` if there is no schedule.
 pub fn period(backups: &Backups) -> Option<u64> {
     duration::parse(&backups.every).map(|every| every.as_secs())
 }

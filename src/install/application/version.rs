@@ -1,4 +1,4 @@
-//! Reduces an Application with a site's answers to what the ledger's state machine decides by. Pure.
+//! Reduces an Application and a site's settings to the input of the ledger's state machine. No I/O.
 
 use serde_json::json;
 
@@ -8,7 +8,7 @@ use crate::application::{Migrate, StoreBackup, VersionRecord};
 use crate::digest::Digest;
 use crate::ledger::{Dump, Version};
 
-/// The version of a record, without its bundle and its releases. `name` is the application's at the site.
+/// Returns the version for a record, without its bundle and releases. `name` is the application's name at the site.
 pub fn version(name: &str, record: VersionRecord) -> Version {
     let (spec, known) = (&record.application, record.known(name));
     let short = |value: serde_json::Value| Digest::of(value.to_string().as_bytes()).hex()[..16].to_owned();
@@ -31,7 +31,7 @@ pub fn version(name: &str, record: VersionRecord) -> Version {
     }
 }
 
-/// Where the commands of a store run, as a [`Dump`] without commands; `None` if the site does not have the store.
+/// Returns the pod in which a store's commands run, as a [`Dump`] without commands; `None` if the site does not have the store.
 pub fn store_pod(name: &str, record: &VersionRecord, known: &KnownSettings, store: &str) -> Option<Dump> {
     let spec = &record.application;
     let (release, pod, container, size) = match spec.stores.get(store) {

@@ -1,4 +1,4 @@
-//! Volumes of an application that are to have another size than they were made with. Pure.
+//! Detects application volumes that must be resized. No I/O.
 
 use std::collections::BTreeMap;
 
@@ -6,14 +6,14 @@ use super::ClusterState;
 use crate::application::{Data, VersionRecord};
 use crate::quantity::parse_quantity;
 
-/// A PersistentVolumeClaim, as the cluster has it.
+/// A PersistentVolumeClaim as it exists in the cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct VolumeClaim {
     pub storage_class: String,
     pub size: String,
 }
 
-/// The volumes of a service, or those for the backups of a store, in two versions.
+/// The volumes of a service, or the backup volumes of a store, in two application versions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Resized {
     /// `db`, or `db-backups`.
@@ -23,19 +23,19 @@ pub struct Resized {
     of: Owner,
 }
 
-/// What has a volume.
+/// The owner of a volume.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Owner {
     /// Pods of a store.
     Store,
     /// Pods of another service.
     Service,
-    /// A claim of its own, which Helm changes.
+    /// A standalone claim, which Helm updates.
     Backups,
 }
 
 impl Resized {
-    /// Those that differ between two versions of an application called `name`.
+    /// Returns the volumes that differ between two versions of application `name`.
     pub fn between(name: &str, from: &VersionRecord, to: &VersionRecord) -> Vec<Self> {
         let (before, mut after) = (volumes(name, from), volumes(name, to));
         let differing = before.into_iter().filter_map(|(key, from)| {
@@ -46,11 +46,11 @@ impl Resized {
         differing.collect()
     }
 
-    /// Why the cluster cannot do it.
+    /// Returns why the cluster cannot resize the volume, if it cannot.
     pub fn obstacle(&self, state: &ClusterState) -> Option<String> {
         let Self { name, from, to, of } = self;
         let claim = if *of == Owner::Backups { name.clone() } else { format!("data-{name}-0") };
-        // Without a claim, the volume is yet to be made.
+        // Without a claim, the volume does not exist yet.
         let claim = state.claims.get(&claim)?;
         if from.storage_class != to.storage_class {
             let class = &claim.storage_class;
@@ -99,7 +99,7 @@ mod tests {
     use super::*;
     use crate::application::sample;
 
-    /// What keeps the volume of `db`, which has 8 GiB, from being so.
+    /// Returns the obstacles to changing the 8 GiB volume of `db` to this size and class.
     fn obstacle(size: &str, class: &str, can_grow: bool) -> Vec<Option<String>> {
         let before = VersionRecord { application: sample::sample().spec, ..VersionRecord::default() };
         let mut after = before.clone();
@@ -118,7 +118,7 @@ mod tests {
     #[test]
     fn volumes_grow_where_their_class_lets_them() {
         assert_eq!(obstacle("8Gi", "", false), []);
-        // The volume for backups is as large as that of the data.
+        // The backup volume is as large as the data volume.
         assert_eq!(obstacle("16Gi", "", true), [None, None]);
         let told = |size, class| obstacle(size, class, false).remove(0).unwrap();
         assert_eq!(

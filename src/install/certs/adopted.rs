@@ -1,4 +1,4 @@
-//! The authorities of a cluster that `kk` did not make become the site's own.
+//! Imports the CAs of a cluster that `kk` did not install as the site's CAs.
 
 use rcgen::KeyPair;
 use secrecy::{ExposeSecret, SecretString};
@@ -7,7 +7,7 @@ use super::issue::{CertError, Pair};
 use super::keys::{KeyStore, keep, kept, load, matches, save};
 use super::pkcs8::pkcs8;
 
-/// What control planes of such a cluster hold.
+/// The CAs and keys found on the control planes of an adopted cluster.
 pub struct Adopted {
     pub kubernetes_ca: Pair,
     pub front_proxy_ca: Pair,
@@ -16,7 +16,7 @@ pub struct Adopted {
     pub service_account: SecretString,
 }
 
-/// Why they cannot be taken over.
+/// Why the CAs cannot be adopted.
 #[derive(Debug, thiserror::Error)]
 pub enum AdoptError {
     #[error("the key of {0} is of a kind that kk cannot use")]
@@ -30,7 +30,7 @@ pub enum AdoptError {
 }
 
 impl Adopted {
-    /// Keeps them as the site's, once; nothing is overwritten.
+    /// Stores them as the site's keys; never overwrites existing ones.
     pub fn keep(self, store: &dyn KeyStore) -> Result<(), AdoptError> {
         let pairs =
             [("kubernetes-ca", self.kubernetes_ca), ("front-proxy-ca", self.front_proxy_ca), ("etcd-ca", self.etcd_ca)];

@@ -1,4 +1,4 @@
-//! Looking at a host's certificates in one round trip: the script, and what it says.
+//! Inspects a host's certificates in one round trip: the script and the parser for its output.
 
 use std::collections::BTreeMap;
 
@@ -6,14 +6,14 @@ use super::on_hosts::{CertificatePath, CertificateUser};
 use super::read::{Certificate, UnreadableCertificate, read_pem};
 use crate::digest::Digest;
 
-/// What a host said of its certificates.
+/// The certificates reported by a host.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SeenCertificates {
     /// The host's clock, in seconds since 1970.
     pub now: i64,
-    /// Path → what is there. What is not there is left out.
+    /// Files by path. Missing files are omitted.
     pub files: BTreeMap<&'static str, CertificateFile>,
-    /// Unit or container → when it began, in seconds since 1970. What does not run is left out.
+    /// The start time of each running unit or container, in seconds since 1970.
     pub began: BTreeMap<&'static str, i64>,
 }
 
@@ -22,12 +22,12 @@ pub struct SeenCertificates {
 pub struct CertificateFile {
     /// When it was last written, in seconds since 1970.
     pub written: i64,
-    /// Of the whole file, keys and all.
+    /// The digest of the whole file, including any keys.
     pub digest: Digest,
     pub certificate: Result<Certificate, String>,
 }
 
-/// Why a host's answer is not believed.
+/// Why a host's output is rejected.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 pub enum LookError {
     #[error("its answer about certificates was cut off")]
@@ -36,7 +36,7 @@ pub enum LookError {
     Line(usize),
 }
 
-/// A script that prints what [`parse`] reads of these places. It changes nothing and prints no key.
+/// Returns a read-only script that prints the input of [`parse`] for these paths. It prints no keys.
 pub fn script(places: &[&'static CertificatePath]) -> String {
     let mut script = include_str!("host_certificates.sh").to_owned();
     let mut readers = Vec::new();
@@ -58,7 +58,7 @@ pub fn script(places: &[&'static CertificatePath]) -> String {
     script
 }
 
-/// Reads what the script printed. Hosts may say anything: only known files and readers count, each once.
+/// Parses the script's output, which is untrusted: only known files and readers are accepted, each once.
 pub fn parse(places: &[&'static CertificatePath], answer: &str) -> Result<SeenCertificates, LookError> {
     let place = |path: &str| places.iter().find(|place| place.path == path);
     let mut seen = SeenCertificates::default();
@@ -69,7 +69,7 @@ pub fn parse(places: &[&'static CertificatePath], answer: &str) -> Result<SeenCe
         if ended {
             return Err(strange());
         }
-        // Lines of certificates have no blanks, and not three letters.
+        // Certificate lines contain no spaces and are never three letters long.
         let (word, rest) = line.split_once(' ').unwrap_or((if line == "end" { line } else { "" }, ""));
         if !["now", "file", "large", "began", "end"].contains(&word) {
             let (_, _, text) = open.as_mut().ok_or_else(strange)?;
@@ -174,13 +174,13 @@ mod tests {
         ] {
             assert!(matches!(parse(&said(&body)), Err(LookError::Line(_))), "{body}");
         }
-        // What was said first counts.
+        // The first entry wins.
         let twice =
             said(&format!("file 1 {digest} /etc/kubernetes/admin.conf\nfile 2 {digest} /etc/kubernetes/admin.conf\n"));
         assert_eq!(parse(&twice).unwrap().files["/etc/kubernetes/admin.conf"].written, 1);
     }
 
-    /// The functions of the script, on files of this machine.
+    /// Runs a function of the script on a local file.
     fn cut(folder: &std::path::Path, function: &str, name: &str) -> String {
         let path = folder.join(name);
         let script = format!("{}\n{function} {}\n", include_str!("host_certificates.sh"), path.display());

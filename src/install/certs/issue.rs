@@ -1,4 +1,4 @@
-//! Issuing certificates: ECDSA P-256, named and bounded as Kubernetes, etcd and registries' clients want them.
+//! Issues ECDSA P-256 certificates with the names and constraints that Kubernetes, etcd and registry clients require.
 
 use std::net::IpAddr;
 
@@ -26,7 +26,7 @@ pub enum Usage {
     Both,
 }
 
-/// What a leaf certificate must say.
+/// The required contents of a leaf certificate.
 #[derive(Clone, Debug)]
 pub struct CertificateRequest {
     pub common_name: String,
@@ -39,7 +39,7 @@ pub struct CertificateRequest {
     pub days: i64,
 }
 
-/// Why a certificate cannot be made or read.
+/// Why a certificate cannot be issued or read.
 #[derive(Debug, thiserror::Error)]
 pub enum CertError {
     #[error("cannot issue a certificate for {name}")]
@@ -56,11 +56,11 @@ pub enum CertError {
     },
 }
 
-/// Clocks inside a gap are rarely exact: certificates begin an hour before they are made.
+/// Clocks inside an air gap are rarely exact, so certificates are backdated by one hour.
 const BACKDATED: Duration = Duration::hours(1);
 const AUTHORITY_DAYS: i64 = 3650;
 
-/// Makes a new authority.
+/// Creates a new CA.
 pub fn authority(common_name: &str) -> Result<Pair, CertError> {
     let fail = |source| CertError::Issue { name: common_name.to_owned(), source };
     let key = KeyPair::generate().map_err(fail)?;
@@ -114,7 +114,7 @@ fn validity(params: &mut CertificateParams, days: i64) {
     params.not_after = now + Duration::days(days);
 }
 
-/// Whether a kept certificate still serves a request: it names the same names, and lives for another week.
+/// Whether a stored certificate still satisfies a request: it has the same names and is valid for another week.
 pub fn covers(certificate: &str, request: &CertificateRequest) -> bool {
     let Ok((_, pem)) = x509_parser::pem::parse_x509_pem(certificate.as_bytes()) else { return false };
     let Ok(parsed) = pem.parse_x509() else { return false };

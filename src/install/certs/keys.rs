@@ -1,4 +1,4 @@
-//! All keys of a site: made once, kept by the operator, the same in every run.
+//! All keys of a site: generated once, stored on the operator's machine, and reused in every run.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,24 +14,24 @@ use crate::digest::Digest;
 use crate::image::tls::RegistryTls;
 use crate::install::InstallError;
 
-/// So many nodes does the certificate of monitoring's pages name: browsers refuse one with thousands of names.
+/// The maximum number of nodes in the certificate for the monitoring pages. Browsers reject certificates with thousands of names.
 const MOST_NAMED: usize = 200;
 
-/// Where keys are kept between runs; the job gives the site's directory.
+/// Stores keys between runs. Jobs back it with the site directory.
 pub trait KeyStore {
-    /// The text kept under this file name, if there is one.
+    /// Returns the text stored under this file name, if any.
     fn load(&self, name: &str) -> Result<Option<String>, std::io::Error>;
-    /// Keeps a text, readable by the operator alone.
+    /// Stores a text, readable only by the operator.
     fn save(&self, name: &str, text: &SecretString) -> Result<(), std::io::Error>;
-    /// Keeps it no longer; nothing happens where there is none.
+    /// Removes a file; does nothing if it does not exist.
     fn remove(&self, name: &str) -> Result<(), std::io::Error>;
 }
 
-/// Which kept certificates are recreated though they would still do.
+/// Selects stored certificates to reissue even though they are still valid.
 #[derive(Clone, Debug, Default)]
 pub struct Renew {
     pub names: BTreeSet<CertificateName>,
-    /// Those that end before this time, in seconds since 1970.
+    /// Reissue certificates that expire before this time, in seconds since 1970.
     pub before: i64,
 }
 
@@ -49,14 +49,14 @@ pub struct ServiceAccount {
 }
 
 impl ServiceAccount {
-    /// A name for the site, of the public key, which is the only key that no renewal and no rotation replaces. Copies of the
-    /// site's directory share it.
+    /// Returns the site's ID, derived from this public key, the only key that no renewal or rotation replaces. Copies of the site directory
+    /// share the ID.
     pub fn id(&self) -> String {
         let body: String = self.public.lines().filter(|line| !line.starts_with("-----")).map(str::trim).collect();
         Digest::of(body.as_bytes()).hex().chars().take(32).collect()
     }
 
-    /// That of the site whose keys are kept here; `None` where it has none yet.
+    /// Returns the ID of the site whose keys are in `store`; `None` if it has no key yet.
     pub fn kept_id(store: &dyn KeyStore) -> Result<Option<String>, CertError> {
         load(store, "sa.key")?.map(|_| service_account(store).map(|account| account.id())).transpose()
     }
@@ -68,7 +68,7 @@ pub struct Keys {
     pub kubernetes_ca: Pair,
     pub front_proxy_ca: Pair,
     pub service_account: ServiceAccount,
-    /// The operator's own, of group `system:masters`.
+    /// The operator's client certificate, in group `system:masters`.
     pub operator: Pair,
     pub etcd_ca: Pair,
     /// The API servers' certificate for etcd.
@@ -76,11 +76,11 @@ pub struct Keys {
     etcd_members: BTreeMap<String, Pair>,
     pub registry_ca: Pair,
     registry: Option<Pair>,
-    /// PEM of the CA that the cluster file names for the certificate of the registry that `kk` installs.
+    /// PEM of the CA that the cluster file specifies for the certificate of the registry installed by `kk`.
     supplied_ca: Option<String>,
-    /// Registry host → the certificates that the cluster file names for it.
+    /// The certificates that the cluster file specifies, by registry host.
     pub registries: BTreeMap<String, RegistryTls>,
-    /// CA of the S3 service in which Harbor keeps images, from the cluster file.
+    /// The CA of the S3 service where Harbor stores images, from the cluster file.
     pub storage_ca: Option<String>,
 }
 
@@ -88,12 +88,12 @@ const YEARS_10: i64 = 3650;
 const YEAR: i64 = 365;
 
 impl Keys {
-    /// Loads what is kept and makes what is missing or does not fit the cluster file any more.
+    /// Loads the stored keys, and generates those that are missing or no longer match the cluster file.
     pub fn prepare(cluster: &Cluster, store: &dyn KeyStore) -> Result<Self, CertError> {
         Self::renewed(cluster, store, &Renew::default())
     }
 
-    /// All keys of a site: what is missing is made and kept, and what `renew` names is recreated.
+    /// Loads all keys of a site, generates and stores missing ones, and reissues those selected by `renew`.
     pub fn renewed(cluster: &Cluster, store: &dyn KeyStore, renew: &Renew) -> Result<Self, CertError> {
         let leaf = |name: CertificateName, file: &str, authority: &Pair, request: &CertificateRequest| {
             leaf(store, file, authority, request, |certificate| renew.wants(name, certificate))
@@ -154,8 +154,8 @@ impl Keys {
         })
     }
 
-    /// How the pages of monitoring show themselves: by the authority of the registry, whose key never leaves the operator's machine.
-    /// Every node has them, and control planes come first.
+    /// Returns the server certificate for the monitoring pages, signed by the registry CA, whose key never leaves the operator's machine.
+    /// Every node serves the pages; control planes are listed first.
     pub fn pages(cluster: &Cluster, store: &dyn KeyStore) -> Result<Pair, CertError> {
         let registry_ca = authority(store, "registry-ca", "kk-registry-ca")?;
         let nodes = cluster.nodes().into_iter().take(MOST_NAMED);
@@ -167,7 +167,7 @@ impl Keys {
         leaf(store, "monitoring", &registry_ca, &request("monitoring", names, Usage::Server, YEARS_10), |_| false)
     }
 
-    /// The certificate for the addresses of an application, from the same CA. It is renewed in its last half year.
+    /// Returns the certificate for an application's addresses, also signed by the registry CA. It is renewed in its last six months.
     pub fn application(store: &dyn KeyStore, application: &str, names: Vec<String>) -> Result<Pair, CertError> {
         // Apple's systems refuse a server certificate that is valid for more than 825 days.
         let (ca, request) =
@@ -177,15 +177,15 @@ impl Keys {
         leaf(store, &format!("application-{application}"), &ca, &request, expires)
     }
 
-    /// The authority of Kubernetes and the operator's own pair alone; the pair is recreated as [`Keys::prepare`] does it.
+    /// Returns only the Kubernetes CA and the operator's pair, which is reissued as in [`Keys::prepare`].
     pub fn operators(store: &dyn KeyStore) -> Result<(Pair, Pair), CertError> {
         let kubernetes_ca = authority(store, "kubernetes-ca", "kubernetes-ca")?;
         let operator = leaf(store, "operator", &kubernetes_ca, &operator_request(), |_| false)?;
         Ok((kubernetes_ca, operator))
     }
 
-    /// A new certificate with which a node's kubelet shows itself to API servers (Kubernetes, "Using Node Authorization").
-    /// It is not kept: from then on the kubelet has it renewed by itself.
+    /// Issues a kubelet's client certificate for the API servers (Kubernetes, "Using Node Authorization"). It is not stored, because the
+    /// kubelet rotates it from then on.
     pub fn kubelet(&self, node: &str) -> Result<Pair, CertError> {
         let request = CertificateRequest {
             organization: Some("system:nodes".into()),
@@ -206,20 +206,20 @@ impl Keys {
         self.registry.as_ref().ok_or_else(|| InstallError::MissingCertificate { name: "for the registry".into() })
     }
 
-    /// The registry shows this certificate in the place of the site's own.
+    /// Makes the registry use this certificate instead of the one issued by the site.
     pub fn supply_registry(&mut self, supplied: Supplied) {
         (self.registry, self.supplied_ca) = (Some(supplied.pair), Some(supplied.ca));
     }
 
-    /// PEM of the CAs by which clients check the certificate of the registry that `kk` installs. The site's own is always one of them:
-    /// the registry shows its certificate until it gets the one of the cluster file, and again once that is taken out.
+    /// Returns the PEM of the CAs that clients use to verify the registry installed by `kk`. The site's CA is always included: the registry
+    /// uses a certificate from it until it gets the cluster file's, and again if that one is removed.
     pub fn registry_trust(&self) -> String {
         let supplied = self.supplied_ca.as_ref().map(|pem| format!("{}\n", pem.trim_end())).unwrap_or_default();
         supplied + &self.registry_ca.certificate
     }
 
-    /// kubeadm's `caCertHashes` entry: SHA-256 of the authority's public key information (kubeadm join,
-    /// "token-based discovery with CA pinning").
+    /// Returns kubeadm's `caCertHashes` entry: the SHA-256 of the CA's public key info (kubeadm join, "token-based discovery with CA
+    /// pinning").
     pub fn discovery_hash(&self) -> Option<String> {
         let (_, pem) = x509_parser::pem::parse_x509_pem(self.kubernetes_ca.certificate.as_bytes()).ok()?;
         let certificate = pem.parse_x509().ok()?;
@@ -241,7 +241,7 @@ fn request(common_name: &str, names: Vec<String>, usage: Usage, days: i64) -> Ce
 fn authority(store: &dyn KeyStore, name: &str, common_name: &str) -> Result<Pair, CertError> {
     match kept(store, name)? {
         Some(pair) => Ok(pair),
-        // A site that stands must not get another authority by mistake.
+        // An existing site must not get a new CA by accident.
         None if load(store, &format!("{name}.key"))?.is_some() => Err(CertError::Store {
             name: name.to_owned(),
             source: std::io::Error::other("the key and the certificate there do not match"),
@@ -269,7 +269,7 @@ fn leaf(
     }
 }
 
-/// Whether this authority signed a kept certificate; after a rotation it is another one.
+/// Whether this CA signed a stored certificate; false after a CA rotation.
 fn is_of(certificate: &str, authority: &Pair) -> bool {
     match (read_pem(certificate), read_pem(&authority.certificate)) {
         (Ok(certificate), Ok(authority)) => certificate.is_of(&authority),
@@ -290,8 +290,8 @@ fn service_account(store: &dyn KeyStore) -> Result<ServiceAccount, CertError> {
     Ok(ServiceAccount { private: SecretString::from(key.serialize_pem()), public: key.public_key_pem() })
 }
 
-/// The new pair takes the old one's place in the moment in which its key is written: the certificate is beside it
-/// already, and whoever finds the key with another certificate takes that one.
+/// Stores a pair atomically: writing the key is the commit point. The new certificate is staged next to it first, and a reader that finds a
+/// mismatched key uses the staged one.
 pub(super) fn keep(store: &dyn KeyStore, name: &str, pair: Pair) -> Result<Pair, CertError> {
     let certificate = SecretString::from(pair.certificate.clone());
     save(store, &format!("{name}.next.crt"), &certificate)?;
@@ -313,7 +313,7 @@ pub(super) fn kept(store: &dyn KeyStore, name: &str) -> Result<Option<Pair>, Cer
     Ok(None)
 }
 
-/// Whether key and certificate belong together; they do not after a run that was killed between writing the two.
+/// Whether a key matches a certificate. They differ after a run that was killed between the two writes.
 pub(super) fn matches(key: &str, certificate: &str) -> bool {
     let Ok(key) = KeyPair::from_pem(key) else { return false };
     let Ok((_, pem)) = x509_parser::pem::parse_x509_pem(certificate.as_bytes()) else { return false };
@@ -336,7 +336,7 @@ pub(super) mod tests {
 
     use super::*;
 
-    /// Keeps in memory, and can be made to stop after some writes, as a kill does.
+    /// An in-memory store that can fail after a number of writes, to simulate a kill.
     #[derive(Default)]
     pub struct Memory {
         files: RefCell<BTreeMap<String, String>>,
@@ -366,7 +366,7 @@ pub(super) mod tests {
     }
 
     impl Memory {
-        /// Fails from then on, or never.
+        /// Makes the store fail after this many writes; `None` means never.
         pub fn stop_after(&self, writes: Option<usize>) {
             self.writes_left.replace(writes);
         }

@@ -1,4 +1,4 @@
-//! Certificates: the site's authorities and what they sign. Authorities live on the operator's machine.
+//! Certificates: the site's CAs and the certificates they sign. The CAs are stored on the operator's machine.
 
 mod adopted;
 mod host_certificates;

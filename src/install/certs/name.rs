@@ -1,13 +1,12 @@
-//! The certificates of a site by their names: what commands are told and tables show.
+//! The names of a site's certificates, as used in command arguments and tables.
 
 use std::fmt;
 use std::str::FromStr;
 
-/// A certificate that can be renewed. Authorities are none of these: everything has to be recreated with them, which
-/// [`super::rotation`] is for.
+/// A renewable certificate. CAs are not included: replacing one means reissuing everything, which [`super::rotation`] does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum CertificateName {
-    /// What API servers show.
+    /// The serving certificate of the API servers.
     Apiserver,
     ApiserverKubeletClient,
     ApiserverEtcdClient,
@@ -16,14 +15,14 @@ pub enum CertificateName {
     SuperAdminConf,
     ControllerManagerConf,
     SchedulerConf,
-    /// What kubelets show to API servers.
+    /// The kubelets' client certificate for the API servers.
     Kubelet,
-    /// What kubelets show to those that ask them.
+    /// The kubelets' serving certificate.
     KubeletServing,
-    /// What members of etcd show to each other and to clients.
+    /// The peer and serving certificate of etcd members.
     Etcd,
     Registry,
-    /// That of the operator's kubeconfig.
+    /// The certificate in the operator's kubeconfig.
     Operator,
 }
 
@@ -44,7 +43,7 @@ impl CertificateName {
         Self::Operator,
     ];
 
-    /// The name as it is written; those of kubeadm's are kubeadm's own.
+    /// Returns the name; certificates issued by kubeadm use kubeadm's names.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Apiserver => "apiserver",
@@ -63,7 +62,7 @@ impl CertificateName {
         }
     }
 
-    /// Whether kubeadm makes it, with the authority's key that is on control planes.
+    /// Whether kubeadm issues it, using the CA key on the control planes.
     pub fn is_kubeadms(self) -> bool {
         matches!(
             self,
@@ -77,7 +76,7 @@ impl CertificateName {
         )
     }
 
-    /// Whether the operator's machine makes it and keeps it in the site's directory.
+    /// Whether it is issued on the operator's machine and stored in the site directory.
     pub fn is_kept(self) -> bool {
         matches!(self, Self::ApiserverEtcdClient | Self::Etcd | Self::Registry | Self::Operator)
     }

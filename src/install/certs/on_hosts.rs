@@ -1,22 +1,22 @@
-//! Where certificates are on hosts, and which programs use them.
+//! The paths of certificates on hosts, and the services that use them.
 
 use super::CertificateName;
 
-/// A file on hosts with a certificate in it.
+/// A certificate file on hosts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CertificatePath {
     pub path: &'static str,
-    /// What it is called; authorities are named as in the site's directory.
+    /// The display name; CAs are named as in the site directory.
     pub name: &'static str,
-    /// `None`: it is not renewed.
+    /// `None` if the certificate is not renewed.
     pub renewable: Option<CertificateName>,
     pub reader: CertificateUser,
 }
 
-/// Who has read a file when it began.
+/// The process that loads a certificate file at startup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CertificateUser {
-    /// Nobody keeps it: it is read again each time, or its bearer replaces it by itself.
+    /// No process caches the file: it is read on each use, or its owner rotates it.
     Nobody,
     /// A systemd unit.
     Unit(&'static str),
@@ -24,11 +24,11 @@ pub enum CertificateUser {
     Container(&'static str),
 }
 
-/// What the kubelet shows to API servers: a link to the newest of several files, each with certificate and key.
+/// The kubelet's client certificate: a symlink to the newest of several files, each with a certificate and key.
 pub const KUBELET: &str = "/var/lib/kubelet/pki/kubelet-client-current.pem";
-/// What the kubelet signs itself when it is not there.
+/// The serving certificate that the kubelet self-signs if it is missing.
 pub const KUBELET_SERVING: &str = "/var/lib/kubelet/pki/kubelet.crt";
-/// What the cluster signed for the kubelet to show, where it is told to (`serverTLSBootstrap`).
+/// The kubelet's serving certificate signed by the cluster, if `serverTLSBootstrap` is enabled.
 pub const KUBELET_SIGNED: &str = "/var/lib/kubelet/pki/kubelet-server-current.pem";
 
 pub const APISERVER: &str = "kube-apiserver";
@@ -41,7 +41,7 @@ impl CertificatePath {
         Self { path, name: name.as_str(), renewable: Some(name), reader }
     }
 
-    /// An authority, which its readers look at again each time.
+    /// A CA certificate, which its users read again on each use.
     pub const fn authority(name: &'static str, path: &'static str) -> Self {
         Self { path, name, renewable: None, reader: CertificateUser::Nobody }
     }

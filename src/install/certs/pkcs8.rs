@@ -1,4 +1,4 @@
-//! Private keys as kubeadm and openssl write them, in the one form that is read here (PKCS #8, RFC 5958).
+//! Converts private keys written by kubeadm and openssl to PKCS #8 (RFC 5958), the only format used here.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -14,13 +14,13 @@ const P256: &[u8] = &[
 const P384: &[u8] =
     &[0x30, 0x10, 0x06, 0x07, 0x2a, 0x86, 0x48, 0xce, 0x3d, 0x02, 0x01, 0x06, 0x05, 0x2b, 0x81, 0x04, 0x00, 0x22];
 
-/// A private key as PKCS #8, in PEM; `None` for a text that holds no key of RSA or of these curves.
+/// Converts a private key to PKCS #8 PEM; `None` if the text contains no RSA, P-256 or P-384 key.
 pub fn pkcs8(pem: &str) -> Option<SecretString> {
     let (_, read) = x509_parser::pem::parse_x509_pem(pem.as_bytes()).ok()?;
     let algorithm = match read.label.as_str() {
         "PRIVATE KEY" => return Some(SecretString::from(pem.to_owned())),
         "RSA PRIVATE KEY" => RSA,
-        // The key names its curve by the end of the identifier above.
+        // The key identifies its curve by the last part of the identifier above.
         "EC PRIVATE KEY" if contains(&read.contents, P384.get(11..)?) => P384,
         "EC PRIVATE KEY" => P256,
         _ => return None,
@@ -41,7 +41,7 @@ fn contains(bytes: &[u8], part: &[u8]) -> bool {
     bytes.windows(part.len()).any(|window| window == part)
 }
 
-/// An element of DER: tag, length, content (X.690, 8.1).
+/// Encodes a DER element: tag, length, content (X.690, 8.1).
 fn element(tag: u8, content: &[u8]) -> Vec<u8> {
     let length = content.len();
     let mut out = vec![tag];
@@ -65,7 +65,7 @@ mod tests {
 
     use super::*;
 
-    /// A key as openssl writes it in the older forms.
+    /// Runs openssl to generate a key in a legacy format.
     fn openssl(arguments: &[&str]) -> String {
         let output = Command::new("openssl").args(arguments).output().expect("openssl is there");
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));

@@ -1,4 +1,4 @@
-//! Reading certificates that lie elsewhere: what they say, and nothing about whether it is true.
+//! Parses external certificates without verifying them.
 
 use x509_parser::extensions::{KeyIdentifier, ParsedExtension};
 use x509_parser::pem::{Pem, parse_x509_pem};
@@ -10,37 +10,37 @@ use crate::printable;
 
 /// The largest certificate file that is read, in bytes.
 const LARGEST: usize = 64 << 10;
-/// Of an identifier of a key, so many bytes count; they are 20, by what everybody makes.
+/// The maximum number of bytes used from a key identifier. In practice they are 20 bytes long.
 const LONGEST_IDENTIFIER: usize = 64;
 
-/// What a certificate says of itself.
+/// The unverified fields of a certificate.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Certificate {
     /// The common name.
     pub subject: String,
-    /// The common name of the authority that signed it.
+    /// The common name of the issuing CA.
     pub issuer: String,
     /// In seconds since 1970.
     pub not_before: i64,
     /// In seconds since 1970.
     pub not_after: i64,
-    /// Of its bytes.
+    /// The digest of the certificate's bytes.
     pub digest: Digest,
-    /// Its own subject key identifier, in hexadecimal digits; authorities have one (RFC 5280, section 4.2.1.2).
+    /// The subject key identifier in hex; CAs have one (RFC 5280, section 4.2.1.2).
     pub key: Option<String>,
-    /// That of the authority that signed it (RFC 5280, section 4.2.1.1).
+    /// The key identifier of the issuing CA (RFC 5280, section 4.2.1.1).
     pub authority_key: Option<String>,
 }
 
 impl Certificate {
-    /// Whether this authority says to have signed it, and not another of the same name. An authority without an
-    /// identifier of its key is known by its name alone.
+    /// Whether the certificate names this CA as its issuer, and not another with the same name. A CA without a key identifier is matched by
+    /// name only.
     pub fn is_of(&self, authority: &Certificate) -> bool {
         self.issuer == authority.subject && (authority.key.is_none() || self.authority_key == authority.key)
     }
 }
 
-/// Why a text is not read as a certificate.
+/// Why a text cannot be parsed as a certificate.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 pub enum UnreadableCertificate {
     #[error("it contains no certificate")]
@@ -57,7 +57,7 @@ pub fn fingerprints(text: &str) -> Vec<String> {
     Pem::iter_from_buffer(text.as_bytes()).map_while(Result::ok).map(|pem| Digest::of(&pem.contents).hex()).collect()
 }
 
-/// The first certificate of a PEM text: in chains, that of whoever shows it.
+/// Parses the first certificate of a PEM text, which in a chain is the leaf.
 pub fn read_pem(text: &str) -> Result<Certificate, UnreadableCertificate> {
     if text.len() > LARGEST {
         return Err(UnreadableCertificate::Long);
@@ -72,7 +72,7 @@ pub fn read_pem(text: &str) -> Result<Certificate, UnreadableCertificate> {
     read_der(&pem.contents)
 }
 
-/// A certificate as TLS carries it.
+/// Parses a DER certificate, as sent in TLS.
 pub fn read_der(bytes: &[u8]) -> Result<Certificate, UnreadableCertificate> {
     if bytes.len() > LARGEST {
         return Err(UnreadableCertificate::Long);
@@ -130,10 +130,10 @@ mod tests {
         let read = read_pem(&pair.certificate).unwrap();
         assert_eq!((read.subject.as_str(), read.issuer.as_str()), ("node1", "test-ca"));
         assert_eq!(read.not_after - read.not_before, 30 * 86_400 + 3600);
-        // Another authority of the same name is another one.
+        // A different CA with the same name does not match.
         assert!(read.is_of(&read_pem(&ca.certificate).unwrap()));
         assert!(!read.is_of(&read_pem(&authority("test-ca").unwrap().certificate).unwrap()));
-        // What stands before and behind it does not matter.
+        // Text before and after the certificate is ignored.
         assert_eq!(read_pem(&format!("# x\n{}{}", pair.certificate, ca.certificate)), Ok(read));
     }
 
@@ -152,7 +152,7 @@ mod tests {
         assert_eq!(read_pem(&"-".repeat(LARGEST + 1)), Err(UnreadableCertificate::Long));
     }
 
-    /// What the lines of the facts' script about authorities print for a file.
+    /// Returns what the CA section of the facts script prints for a file.
     fn told_by_a_host(shell: &str, text: &str) -> Vec<String> {
         let file = tempfile::NamedTempFile::new().unwrap();
         std::fs::write(file.path(), text).unwrap();

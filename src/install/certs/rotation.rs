@@ -26,7 +26,7 @@ use super::keys::{KeyStore, keep, kept, load, save};
 const FILE: &str = "rotation.json";
 const END: &str = "-----END CERTIFICATE-----";
 
-/// An authority of a site.
+/// A CA of a site.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Authority {
@@ -39,7 +39,7 @@ pub enum Authority {
 impl Authority {
     pub const ALL: [Self; 4] = [Self::KubernetesCa, Self::FrontProxyCa, Self::EtcdCa, Self::RegistryCa];
 
-    /// The name of its files in the site's directory, as tables show it.
+    /// The base name of its files in the site directory, also shown in tables.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::KubernetesCa => "kubernetes-ca",
@@ -57,7 +57,7 @@ impl Authority {
         }
     }
 
-    /// The certificates that it signs. Those that kubelets show when they are asked they sign themselves.
+    /// Returns the certificates that this CA signs. Kubelet serving certificates are self-signed.
     pub const fn signs(self) -> &'static [CertificateName] {
         match self {
             Self::KubernetesCa => &[
@@ -92,15 +92,15 @@ impl FromStr for Authority {
     }
 }
 
-/// One third of a rotation. A pass has to hold on all hosts before the next one begins.
+/// One of the three passes of a rotation. A pass must complete on all hosts before the next one starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Pass {
-    /// All trust the old authority and the new one; the old one signs.
+    /// All hosts trust both the old and the new CA; the old one signs.
     Trust,
-    /// The new one signs, and has signed everything.
+    /// The new CA signs, and all certificates are reissued.
     Sign,
-    /// The new one alone is trusted.
+    /// Only the new CA is trusted.
     Forget,
 }
 
@@ -115,7 +115,7 @@ impl Pass {
     }
 }
 
-/// A rotation that is under way.
+/// A rotation in progress.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Rotation {
@@ -124,12 +124,12 @@ pub struct Rotation {
 }
 
 impl Rotation {
-    /// One that begins.
+    /// Creates a rotation at its first pass.
     pub fn new(authorities: BTreeSet<Authority>) -> Self {
         Self { authorities, pass: Pass::Trust }
     }
 
-    /// The one that is under way; `None` where there is none.
+    /// Loads the rotation in progress, if any.
     pub fn load(store: &dyn KeyStore) -> Result<Option<Self>, CertError> {
         let Some(text) = load(store, FILE)? else { return Ok(None) };
         serde_json::from_str(&text)
@@ -137,12 +137,12 @@ impl Rotation {
             .map_err(|error| CertError::Store { name: FILE.into(), source: error.into() })
     }
 
-    /// The certificates that its authorities sign.
+    /// Returns the certificates signed by the CAs being rotated.
     pub fn names(&self) -> BTreeSet<CertificateName> {
         self.authorities.iter().flat_map(|authority| authority.signs()).copied().collect()
     }
 
-    /// Keeps how far it is, then brings what is kept of its authorities to the pass. A second time changes nothing.
+    /// Saves the progress, then updates the stored CAs to match the pass. Idempotent.
     pub fn keep(&self, store: &dyn KeyStore) -> Result<(), CertError> {
         let text = serde_json::to_string(self)
             .map_err(|error| CertError::Store { name: FILE.into(), source: error.into() })?;
@@ -150,15 +150,15 @@ impl Rotation {
         self.authorities.iter().try_for_each(|authority| prepare(store, *authority, self.pass))
     }
 
-    /// Takes away what a rotation that had ended left behind: the successor of that time signs today, and would be taken for
-    /// the new authority. For one that begins, before it is kept.
+    /// Removes the leftovers of a finished rotation: its successor is the current CA and would be mistaken for the new one. Call this
+    /// before saving a new rotation.
     pub fn clear(&self, store: &dyn KeyStore) -> Result<(), CertError> {
         let ends = ["successor.crt", "successor.next.crt", "successor.key", "previous.crt"];
         let files = self.authorities.iter().flat_map(|authority| ends.map(|end| format!("{authority}.{end}")));
         remove(store, files)
     }
 
-    /// Has the new authorities alone from now on, where there are some: no host trusts any of them any more.
+    /// Keeps only the new CAs, if they exist. Used when no host trusts any of the CAs any more.
     pub fn abandon(&self, store: &dyn KeyStore) -> Result<(), CertError> {
         for authority in &self.authorities {
             if kept(store, &format!("{authority}.successor"))?.is_some() {
@@ -168,7 +168,7 @@ impl Rotation {
         self.end(store)
     }
 
-    /// Forgets what was kept of the old authorities: every host is through the last pass.
+    /// Removes the stored old CAs once every host has completed the last pass.
     pub fn end(&self, store: &dyn KeyStore) -> Result<(), CertError> {
         remove(store, [FILE.to_owned()])?;
         remove(store, self.authorities.iter().map(|authority| format!("{authority}.next.crt")))?;
@@ -218,7 +218,7 @@ fn prepare(store: &dyn KeyStore, authority: Authority, pass: Pass) -> Result<(),
     }
 }
 
-/// The first certificate of a PEM text, with a newline behind it: of an authority's file, the one that signs.
+/// Returns the first certificate of a PEM text with a trailing newline. In a CA file, this is the signing CA.
 pub fn first(text: &str) -> &str {
     match text.find(END) {
         Some(at) => {
@@ -250,7 +250,7 @@ mod tests {
         (store, cluster, Rotation::new(BTreeSet::from([authority])))
     }
 
-    /// Each pass fits what a host may still have of the pass before.
+    /// Each pass is compatible with hosts that are still on the previous pass.
     #[test]
     fn nobody_shows_what_another_does_not_trust() {
         let (store, cluster) = (Memory::default(), cluster());
@@ -273,7 +273,7 @@ mod tests {
                 assert!(trusted(asked).iter().any(|authority| shown.is_of(authority)), "{pass:?}");
             }
             assert_eq!(count(&keys.etcd_ca.certificate), if pass == Pass::Forget { 1 } else { 2 });
-            // Repeated, nothing is recreated, and the others are left alone.
+            // A repeated call reissues nothing and leaves the other CAs unchanged.
             rotation.keep(&store).unwrap();
             let again = Keys::prepare(&cluster, &store).unwrap();
             assert_eq!(again.etcd_member("node1").unwrap().certificate, keys.etcd_member("node1").unwrap().certificate);
@@ -288,7 +288,7 @@ mod tests {
         assert!(!store.names().iter().any(|name| name.contains("successor") || name.contains("previous")));
     }
 
-    /// Wherever it is killed, the same command goes on with the same new authority.
+    /// After a kill at any point, the same command resumes with the same new CA.
     #[test]
     fn a_rotation_that_is_killed_goes_on() {
         for pass in [Pass::Trust, Pass::Sign, Pass::Forget] {
@@ -311,7 +311,7 @@ mod tests {
         }
     }
 
-    /// A rotation that was killed at its very end is over: the next one has a new authority, and not the one that signs.
+    /// A rotation killed at its very end counts as finished: the next one creates a new CA instead of reusing the current one.
     #[test]
     fn what_one_rotation_left_is_not_taken_for_the_next_ones() {
         for removals in 0..6 {
@@ -338,7 +338,7 @@ mod tests {
         }
     }
 
-    /// Without hosts that trust anybody, one authority is left, whatever the pass was.
+    /// Abandoning a rotation leaves exactly one CA, in any pass.
     #[test]
     fn a_rotation_may_be_abandoned() {
         for passes in 0..3 {

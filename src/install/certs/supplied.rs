@@ -1,4 +1,4 @@
-//! A certificate that the cluster file brings for a service: whether its clients will accept it. Pure.
+//! Checks whether clients will accept a service certificate supplied in the cluster file. No I/O.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -18,10 +18,10 @@ use super::issue::alternative_names;
 use crate::image::tls::{TlsError, certificates};
 use crate::{printable, quantity};
 
-/// A certificate of the operator's with what clients check it by.
+/// An operator-supplied certificate and the CAs that clients verify it with.
 #[derive(Clone, Debug)]
 pub struct Supplied {
-    /// The service's own certificate first, then those of the CAs between it and `ca`.
+    /// The service's certificate first, then the intermediate CAs up to `ca`.
     pub pair: Pair,
     /// PEM of the CAs that clients trust.
     pub ca: String,
@@ -59,7 +59,7 @@ pub enum UnfitCertificate {
 }
 
 impl Supplied {
-    /// Checks it as clients will, which ask for the service by each of these names. `now` is in seconds since 1970.
+    /// Verifies the certificate for each of these names, as clients will. `now` is in seconds since 1970.
     pub fn check(&self, names: &[String], now: u64) -> Result<(), UnfitCertificate> {
         let chain = certificates(&self.pair.certificate).map_err(UnfitCertificate::Certificate)?;
         let Some((own, between)) = chain.split_first() else {
@@ -83,7 +83,7 @@ impl Supplied {
                 ServerName::try_from(name.as_str()).map_err(|error| UnfitCertificate::Refused(error.to_string()))?;
             match verifier.verify_server_cert(own, between, &asked, &[], now) {
                 Ok(_) => {}
-                // Certificates that openssl x509 makes without a file of extensions are of version 1, and have no names at all.
+                // Without an extensions file, openssl x509 creates version 1 certificates, which have no alternative names.
                 Err(_) if names_of(own).is_empty() => return Err(UnfitCertificate::NoNames { missing: name.clone() }),
                 Err(rustls::Error::InvalidCertificate(
                     CertificateError::NotValidForName | CertificateError::NotValidForNameContext { .. },
@@ -99,7 +99,7 @@ impl Supplied {
     }
 }
 
-/// Checks a certificate whose CA only its clients know: its key, its time and its names. `now` is in seconds since 1970.
+/// Checks the key, validity period and names of a certificate whose CA only its clients know. `now` is in seconds since 1970.
 pub fn check_without_ca(pair: &Pair, names: &BTreeSet<String>, now: i64) -> Result<(), UnfitCertificate> {
     let chain = certificates(&pair.certificate).map_err(UnfitCertificate::Certificate)?;
     let own = chain.first().ok_or(UnfitCertificate::Certificate(TlsError::NoCertificate))?;
@@ -130,14 +130,14 @@ fn check_key(pair: &Pair, own: &CertificateDer<'static>) -> Result<(), UnfitCert
     }
     let key = PrivateKeyDer::from_pem_slice(text.as_bytes()).map_err(|_| UnfitCertificate::Key)?;
     let key = ring::default_provider().key_provider.load_private_key(key).map_err(|_| UnfitCertificate::Key)?;
-    // What else is wrong with the certificate, its clients say in other words.
+    // Any other defect of the certificate is left for its clients to report.
     match CertifiedKey::new(vec![own.clone()], key).keys_match() {
         Err(rustls::Error::InconsistentKeys(InconsistentKeys::KeyMismatch)) => Err(UnfitCertificate::OtherKey),
         _ => Ok(()),
     }
 }
 
-/// Whether the first certificate of a PEM text names all of these, none of them by a wildcard.
+/// Whether the first certificate of a PEM text lists all these names explicitly, without wildcards.
 pub fn names_all(certificate: &str, wanted: &[&str]) -> bool {
     let chain = certificates(certificate).unwrap_or_default();
     let names = chain.first().map(names_of).unwrap_or_default();
@@ -249,7 +249,7 @@ mod tests {
         }
     }
 
-    /// As people make them by hand, with RSA keys and a CA in between.
+    /// Typical hand-made certificates: RSA keys and an intermediate CA.
     #[test]
     fn certificates_of_openssl_are_read() {
         let folder = tempfile::tempdir().unwrap();

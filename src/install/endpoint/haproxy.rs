@@ -1,4 +1,4 @@
-//! HAProxy before the API servers: a static pod on every worker, so that no node depends on one control plane.
+//! HAProxy in front of the API servers: a static pod on every worker, so that no node depends on one control plane.
 
 use serde_json::{Map, Value, json};
 
@@ -42,16 +42,16 @@ fn install(inputs: &Inputs, host: &Host) -> Result<Option<Step>, InstallError> {
     Ok(Some(Step::new("endpoint/haproxy", "Install HAProxy", parts)))
 }
 
-/// Ports below this one are for root alone.
+/// Only root can bind ports below this one.
 const UNPRIVILEGED: u16 = 1024;
 
-/// The image has a user of its own, which cannot listen on every port.
+/// The image runs as a non-root user, which cannot bind privileged ports.
 fn values(cluster: &Cluster) -> Map<String, Value> {
     let needs_root = cluster.spec.control_plane_endpoint.port < UNPRIVILEGED;
     needs_root.then(|| ("root".to_owned(), Value::from(true))).into_iter().collect()
 }
 
-/// Leads HAProxy to the control planes that are left, without a bundle. `None` on hosts that have none.
+/// Points HAProxy at the remaining control planes; needs no bundle. `None` on hosts without HAProxy.
 pub fn follow(cluster: &Cluster, templates: &Templates, host: &Host) -> Result<Option<Step>, InstallError> {
     if !is_only_worker(cluster, host) {
         return Ok(None);

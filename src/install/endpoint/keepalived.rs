@@ -1,6 +1,6 @@
-//! keepalived: a virtual IP before the API servers, on one control plane at a time (VRRP, RFC 5798).
+//! keepalived: a virtual IP in front of the API servers, on one control plane at a time (VRRP, RFC 5798).
 //!
-//! Workers ask the API server of whoever has the address; each control plane asks its own.
+//! Workers use the API server on the host that has the virtual IP; each control plane uses its own.
 
 use serde_json::{Map, json};
 
@@ -42,7 +42,7 @@ fn install(inputs: &Inputs, host: &Host) -> Result<Option<Step>, InstallError> {
     Ok(Some(Step::new("endpoint/keepalived", "Install keepalived", parts)))
 }
 
-/// Tells it of the control planes that are left, without a bundle.
+/// Updates keepalived with the remaining control planes; needs no bundle.
 pub fn follow(cluster: &Cluster, templates: &Templates, host: &Host) -> Result<Option<Step>, InstallError> {
     if !runs_on(cluster, host) {
         return Ok(None);
@@ -75,12 +75,12 @@ mod tests {
     use super::*;
     use crate::plan::tests::{cluster, with_inputs};
 
-    /// The check where `wget` is the only client, ends with this status and says this.
+    /// Runs the health check with `wget` as the only client, faking this exit status and output.
     fn check(status: u8, said: &str) -> bool {
         let text = with_inputs(&cluster(), |inputs| {
             inputs.templates.render("keepalived-check.sh", json!({ "port": 6443 })).unwrap()
         });
-        // As BusyBox has it: certificates are checked unless the option says otherwise, and some know no -T.
+        // Mimics BusyBox: certificates are verified unless the option disables it, and some builds do not support -T.
         let tools = format!(
             "command() {{ [ \"$2\" != curl ]; }}\nwget() {{ case \" $* \" in *' -T '*) return 139 ;; \
              *' --no-check-certificate '*) ;; *) return 1 ;; esac; echo \"{said}\" >&2; return {status}; }}\n"
@@ -91,7 +91,7 @@ mod tests {
     #[test]
     fn an_api_server_that_wants_to_know_who_asks_is_there() {
         assert!(check(0, "'/dev/null' saved"));
-        // As BusyBox and GNU say it.
+        // The messages of BusyBox wget and GNU wget.
         assert!(check(1, "wget: server returned error: HTTP/1.1 401 Unauthorized"));
         assert!(check(8, "HTTP request sent, awaiting response... 403 Forbidden"));
         for said in

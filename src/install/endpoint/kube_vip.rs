@@ -1,7 +1,7 @@
-//! kube-vip: a virtual IP before the API servers, on the control plane that has the lease of it, announced by ARP.
+//! kube-vip: a virtual IP in front of the API servers, announced by ARP from the control plane that has the lease.
 //!
-//! It starts when its host is a control plane already and asks the API server there. So the credentials that kubeadm makes for the
-//! time before (`super-admin.conf`, Kubernetes 1.29 and later) are not needed.
+//! It starts only once its host is a control plane, and uses the local API server. So it does not need kubeadm's bootstrap credentials
+//! (`super-admin.conf`, Kubernetes 1.29 and later).
 
 use serde_json::{Value, json};
 

@@ -1,5 +1,5 @@
-//! The endpoint of the API servers: where its name leads, and the load balancer before it. Each balancer that `kk` installs is
-//! a file of this directory, and a line of [`of`].
+//! The control plane endpoint: what its name resolves to, and its load balancer. Each load balancer that `kk` installs has a file in this
+//! directory and a line in [`of`].
 
 pub mod haproxy;
 mod keepalived;
@@ -40,12 +40,12 @@ const PODS: [(LoadBalancer, &StaticPod, RunsOn); 3] = [
     (LoadBalancer::KubeVip, &kube_vip::POD, virtual_address::runs_on),
 ];
 
-/// The names of the static pods of load balancers, to which the kubelet adds that of the node.
+/// Returns the names of the load balancers' static pods. The kubelet appends the node name.
 pub fn pod_names() -> [&'static str; 3] {
     PODS.map(|(_, pod, _)| pod.name)
 }
 
-/// Whether the host is a node that has no API server of its own to ask.
+/// Whether the host is a node without its own API server.
 fn is_only_worker(cluster: &Cluster, host: &Host) -> bool {
     cluster.has_role(&host.name, Role::Worker) && !cluster.has_role(&host.name, Role::ControlPlane)
 }
@@ -83,8 +83,8 @@ const FIELDS: &[ClusterField] = &[
     elsewhere("spec.controlPlaneEndpoint.kubevip.mode", "for kube-vip, which kk runs only with ARP"),
 ];
 
-/// Leads the endpoint's name to where it belongs now that the host is a node, with its load balancer. Another balancer that
-/// the cluster file had before goes.
+/// Installs the load balancer and points the endpoint's name at its final address, now that the host is a node. Removes any previously
+/// configured load balancer.
 pub fn install(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     let (cluster, balancer) = (inputs.cluster, inputs.cluster.spec.control_plane_endpoint.internal_loadbalancer);
     let mut parts = Vec::new();
@@ -92,7 +92,7 @@ pub fn install(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
         parts.extend((of(balancer).install)(inputs, host)?.into_iter().flat_map(|step| step.parts));
     }
     parts.extend(after_join(cluster, host));
-    // Hosts that are no nodes are led to the endpoint too, and have nothing to ask with.
+    // Hosts that are not nodes get the endpoint too, but have no means to query it.
     if balancer.is_virtual() && is_only_worker(cluster, host) {
         parts.push(answers(cluster, &cluster.spec.control_plane_endpoint.address));
     }
@@ -101,24 +101,24 @@ pub fn install(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     Ok(Step::new("loadbalancer/endpoint", "Point the endpoint to its load balancer", parts))
 }
 
-/// The files of the load balancer's pod on this host, as the kubelet finds them when it starts.
+/// Returns the files of the load balancer's pod on this host, for the kubelet to find at startup.
 pub fn files(inputs: &Inputs, host: &Host) -> Result<Vec<Part>, InstallError> {
     let balancer = of(inputs.cluster.spec.control_plane_endpoint.internal_loadbalancer);
     let parts = (balancer.install)(inputs, host)?.into_iter().flat_map(|step| step.parts);
     Ok(parts.filter(|part| matches!(part, Part::File(_) | Part::Directory(_))).collect())
 }
 
-/// Leads the load balancer of a host to the control planes that are left, without a bundle. `None` on hosts that have none.
+/// Points a host's load balancer at the remaining control planes; needs no bundle. `None` on hosts without one.
 pub fn follow(cluster: &Cluster, templates: &Templates, host: &Host) -> Result<Option<Step>, InstallError> {
     match cluster.spec.control_plane_endpoint.internal_loadbalancer {
         LoadBalancer::Haproxy => haproxy::follow(cluster, templates, host),
         LoadBalancer::Keepalived => keepalived::follow(cluster, templates, host),
-        // Its control planes find each other by the API.
+        // With kube-vip, the control planes find each other through the API.
         LoadBalancer::None | LoadBalancer::KubeVip => Ok(None),
     }
 }
 
-/// The endpoint's name, as far as it can be resolved before the host is a node: see [`after_join`].
+/// Makes the endpoint's name resolvable before the host is a node: see [`after_join`].
 pub fn before_join(inputs: &Inputs, host: &Host) -> Result<Option<Part>, InstallError> {
     let first = inputs.first_control_plane()?.internal_ipv4();
     let endpoint = &inputs.cluster.spec.control_plane_endpoint;
@@ -130,14 +130,14 @@ pub fn before_join(inputs: &Inputs, host: &Host) -> Result<Option<Part>, Install
     })
 }
 
-/// The endpoint's name for a host that is a node: a control plane asks its own API server, a worker its own balancer or the
-/// virtual IP. Before, while nothing listens there yet, the name leads to the first control plane.
+/// Sets the endpoint's name on a node: a control plane uses its own API server, a worker its local load balancer or the virtual IP. Before
+/// the join, nothing listens there yet, so the name points to the first control plane.
 pub fn after_join(cluster: &Cluster, host: &Host) -> Option<Part> {
     let first = cluster.control_planes().first().map_or("", |first| first.internal_ipv4());
     of_node(cluster, host, first)
 }
 
-/// `first`: the address of the control plane that answers where every node asks the same one.
+/// `first` is the control plane address to use if all nodes use the same one.
 fn of_node(cluster: &Cluster, host: &Host, first: &str) -> Option<Part> {
     let endpoint = &cluster.spec.control_plane_endpoint;
     let control_plane = cluster.has_role(&host.name, Role::ControlPlane);
@@ -153,7 +153,7 @@ fn of_node(cluster: &Cluster, host: &Host, first: &str) -> Option<Part> {
     etc_hosts::endpoint(cluster, address)
 }
 
-/// The API answers a node at this address.
+/// Checks that a node reaches the API at this address.
 fn answers(cluster: &Cluster, address: &str) -> Part {
     let port = cluster.spec.control_plane_endpoint.port;
     Part::wait(

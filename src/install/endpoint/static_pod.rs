@@ -1,4 +1,4 @@
-//! The static pod of a load balancer: the kubelet runs it without an API server, and starts it again when its file changes.
+//! The static pod of a load balancer. The kubelet runs it without an API server, and restarts it when its manifest changes.
 
 use std::time::Duration;
 
@@ -10,7 +10,7 @@ use crate::install::{Inputs, InstallError};
 
 /// A pod that reads its configuration when it starts.
 pub(super) struct StaticPod {
-    /// Name of the pod; `NAME.yaml` is its template and its file.
+    /// The pod name; its template and manifest are `NAME.yaml`.
     pub name: &'static str,
     /// The image, without its tag.
     pub image: &'static str,
@@ -23,7 +23,7 @@ impl StaticPod {
         format!("/etc/kubernetes/manifests/{}.yaml", self.name)
     }
 
-    /// The pod with these files in its directory; `values` are what its template wants besides image and checksum.
+    /// Runs the pod with these files in its directory. `values` are the template's variables besides image and checksum.
     pub fn runs(
         &self,
         inputs: &Inputs,
@@ -44,14 +44,14 @@ impl StaticPod {
         Ok(parts)
     }
 
-    /// Other files for a pod that runs, without a bundle: of the pod only the checksum of its files changes.
+    /// Updates the files of a running pod; needs no bundle. Only the checksum changes in the manifest.
     pub fn follows(&self, files: Vec<Part>, values: &Map<String, Value>) -> Vec<Part> {
         let (checksum, file, name) = (checksum(&files, values), self.file(), self.name);
         let mut parts = files;
         parts.push(Part::command(
             format!("Start {name} with it"),
             format!("grep -q 'kk.dev/config-sha256: {checksum}$' {file}"),
-            // Beside its place and then renamed: the kubelet reads the directory at any time.
+            // Write outside the manifest directory, then rename: the kubelet may read the directory at any time.
             format!(
                 "sed 's|\\(kk.dev/config-sha256: \\).*|\\1{checksum}|' {file} > /etc/kubernetes/kk-{name}.yaml\n\
                  sync -- /etc/kubernetes/kk-{name}.yaml 2>/dev/null || sync\n\
@@ -62,12 +62,12 @@ impl StaticPod {
         parts
     }
 
-    /// Neither the pod nor its files are there.
+    /// Removes the pod and its files.
     pub fn gone(&self) -> Vec<Part> {
         [self.file(), self.folder.to_owned()].map(|path| Part::Absent(Absent { path })).into()
     }
 
-    /// The kubelet has seen the pod's new text and started it: before that, the old one answers.
+    /// Waits until the kubelet has started the pod from the new manifest; until then, the old pod responds.
     fn runs_with(&self, checksum: &str) -> Part {
         let name = self.name;
         Part::wait(
@@ -80,7 +80,7 @@ impl StaticPod {
     }
 }
 
-/// Of the content of all files, and of what the pod is told itself: when one of them changes, it must be started again.
+/// Returns a checksum of all files and of the pod's own values, so that a change in any of them restarts the pod.
 fn checksum(files: &[Part], values: &Map<String, Value>) -> String {
     let settings = if values.is_empty() { String::new() } else { Value::Object(values.clone()).to_string() };
     let texts = files.iter().filter_map(|part| match part {

@@ -1,4 +1,4 @@
-//! An address that moves between the control planes: where it is raised, and what is known of it before.
+//! The virtual IP that moves between control planes: bringing it up, and checking it beforehand.
 
 use super::{after_join, of};
 use crate::cluster::{Cluster, Host, Role};
@@ -11,20 +11,20 @@ pub(super) fn runs_on(cluster: &Cluster, host: &Host) -> bool {
     cluster.has_role(&host.name, Role::ControlPlane)
 }
 
-/// Installs what raises the address. It comes before any worker is led there; `None` where the endpoint has no such address.
+/// Installs the service that brings up the virtual IP, before any worker is pointed at it. `None` if the endpoint has no virtual IP.
 pub fn raise(inputs: &Inputs, host: &Host) -> Result<Option<Step>, InstallError> {
     let balancer = inputs.cluster.spec.control_plane_endpoint.internal_loadbalancer;
     if !balancer.is_virtual() {
         return Ok(None);
     }
     let Some(mut step) = (of(balancer).install)(inputs, host)? else { return Ok(None) };
-    // The pod takes its names from the host's `/etc/hosts` when it starts.
+    // The pod copies the host's `/etc/hosts` when it starts.
     let name = after_join(inputs.cluster, host).into_iter();
     step.parts = name.chain(step.parts).collect();
     Ok(Some(step))
 }
 
-/// The host has the address no more: a pod that was killed leaves it behind.
+/// Removes the virtual IP from the host; a killed pod leaves it behind.
 pub fn address_gone(cluster: &Cluster) -> Option<Part> {
     let endpoint = &cluster.spec.control_plane_endpoint;
     endpoint.internal_loadbalancer.is_virtual().then(|| {
@@ -39,7 +39,7 @@ pub fn address_gone(cluster: &Cluster) -> Option<Part> {
     })
 }
 
-/// Asks a host for it; [`neighbour`] reads the answer. `None` where the endpoint has no such address.
+/// Returns a script that probes the virtual IP from a host; [`neighbour`] parses its output. `None` if the endpoint has no virtual IP.
 pub fn neighbour_script(cluster: &Cluster) -> Option<String> {
     let endpoint = &cluster.spec.control_plane_endpoint;
     endpoint
@@ -48,7 +48,7 @@ pub fn neighbour_script(cluster: &Cluster) -> Option<String> {
         .then(|| format!("kk_address={}\n{}", quote(&endpoint.address), include_str!("neighbour.sh")))
 }
 
-/// `None`: the address is free, or the host could not tell.
+/// Returns `None` if the address is free or the host could not determine it.
 pub fn neighbour(answer: &str) -> Option<Neighbour> {
     let value = |key: &str| answer.lines().find_map(|line| Some(crate::printable::value(line.strip_prefix(key)?)));
     value("router=").map(Neighbour::Router).or_else(|| value("machine=").map(Neighbour::Machine))

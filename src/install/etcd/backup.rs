@@ -1,4 +1,4 @@
-//! A snapshot on a member's own disk, verified before it has its name.
+//! Takes a snapshot on a member's own disk, and verifies it before giving it its final name.
 
 use std::time::Duration;
 
@@ -12,10 +12,10 @@ use crate::host::part::{Directory, Part};
 use crate::host::{Step, quote};
 use crate::install::shell;
 
-/// How long a snapshot of the largest etcd (8 GiB is etcd's advice) may take to be written and checked on a slow disk.
+/// The timeout for writing and verifying a snapshot of the largest etcd (8 GiB, as etcd recommends) on a slow disk.
 const SLOWEST: Duration = Duration::from_secs(1800);
 
-/// The file name of a snapshot: `<cluster>-<UTC time>.db`. Sorted by name, those of a cluster are sorted by time.
+/// The file name of a snapshot: `<cluster>-<UTC time>.db`. The snapshots of a cluster sort chronologically by name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SnapshotName(String);
 
@@ -25,39 +25,38 @@ impl SnapshotName {
         Self(format!("{}-{}.db", cluster.name, stamp(at)))
     }
 
-    /// The name in a plan that is shown before the time is known.
+    /// A placeholder name for plans, which are shown before the time is known.
     pub fn draft(cluster: &Cluster) -> Self {
         Self(format!("{}-TIME.db", cluster.name))
     }
 
-    /// The name itself.
     pub fn as_str(&self) -> &str {
         &self.0
     }
 }
 
-/// `20261124T030743Z`: what file systems of all kinds take, and what sorts by time.
+/// Formats a time as `20261124T030743Z`, which is valid on all file systems and sorts chronologically.
 pub(crate) fn stamp(at: OffsetDateTime) -> String {
     let at = at.to_offset(time::UtcOffset::UTC);
     let format = time::macros::format_description!("[year][month][day]T[hour][minute][second]Z");
     at.format(&format).unwrap_or_else(|_| at.unix_timestamp().to_string())
 }
 
-/// A pattern of the shell for the names of all snapshots of a cluster.
+/// Returns a shell pattern that matches all snapshot names of a cluster.
 pub(crate) fn pattern(cluster: &Cluster) -> String {
     let digits = |count: usize| "[0-9]".repeat(count);
     format!("{}-{}T{}Z.db", quote(&cluster.name), digits(8), digits(6))
 }
 
-/// Where a snapshot of this name is on its host.
+/// Returns the path of a snapshot on its host.
 pub fn path(cluster: &Cluster, name: &SnapshotName) -> String {
     format!("{}/{}", cluster.spec.etcd.backup_dir.trim_end_matches('/'), name.0)
 }
 
-/// The host's member has written a snapshot under this name, and etcdutl has read all of it.
+/// Writes a snapshot of the host's member under this name, and verifies it with etcdutl.
 ///
-/// A file that bears the name is whole and verified: it is renamed last. Only its own member is asked, so this works
-/// on any member that is well, and needs nothing of a bundle.
+/// The file is renamed last, so a file with this name is complete and verified. Only the local member is queried, so this works on any
+/// healthy member and needs no bundle.
 pub fn snapshot(cluster: &Cluster, name: &SnapshotName) -> Step {
     let folder = cluster.spec.etcd.backup_dir.trim_end_matches('/');
     let file = path(cluster, name);
@@ -79,7 +78,7 @@ pub fn snapshot(cluster: &Cluster, name: &SnapshotName) -> Step {
     Step::new("etcd/snapshot", "Take a snapshot of etcd", parts)
 }
 
-/// What a snapshot is: etcdutl's words, and its bytes.
+/// The metadata of a snapshot: etcdutl's status, and the file's size and digest.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Taken {
@@ -88,12 +87,12 @@ pub struct Taken {
     /// etcdutl's hash over the content, 8 hex digits.
     pub hash: String,
     pub total_keys: u64,
-    /// Bytes of the file.
+    /// The file size in bytes.
     pub size: u64,
     pub sha256: Digest,
 }
 
-/// A script that says what the snapshot on its host is.
+/// Returns a script that prints the metadata of a snapshot on its host.
 pub fn taken_script(cluster: &Cluster, name: &SnapshotName) -> String {
     let file = quote(&path(cluster, name));
     format!(
@@ -111,7 +110,7 @@ struct SnapshotStatus {
     total_key: u64,
 }
 
-/// What [`taken_script`] printed; `None` where it makes no sense.
+/// Parses the output of [`taken_script`]; `None` if it is invalid.
 pub fn read_taken(stdout: &str) -> Option<Taken> {
     let value = |key: &str| stdout.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix(' '));
     let status: SnapshotStatus = serde_json::from_str(value("status")?).ok()?;

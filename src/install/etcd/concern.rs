@@ -1,4 +1,4 @@
-//! What etcd says about its hosts.
+//! The concerns of etcd: what it needs on its hosts.
 
 use super::{METRICS_PORT, etcdctl};
 use crate::cluster::EtcdKind;
@@ -9,7 +9,7 @@ use crate::install::fields::{AGAIN, ClusterField, MOUNT, MadeWith, elsewhere, fi
 use crate::install::folders::ProgramFolder;
 use crate::install::templates::embedded;
 
-/// What etcd needs to begin with: two write-ahead logs are allocated in advance, and snapshots follow.
+/// The initial disk space for etcd: two preallocated write-ahead logs, then snapshots.
 const ROOM: u64 = 512 << 20;
 
 /// Where a member keeps its data.
@@ -36,7 +36,7 @@ const EXTERNAL: &str = "for an etcd of type `external`";
 const MEMBERS: &str = "etcd members restart one by one";
 const SNAPSHOTS: &str = "the timer for etcd snapshots is updated";
 
-/// Who runs etcd, as far as a running cluster keeps it permanently.
+/// Who runs etcd, which cannot change on a running cluster.
 const fn runner(external: bool) -> &'static str {
     if external { "external" } else { "kk's own" }
 }
@@ -81,7 +81,7 @@ const FIELDS: &[ClusterField] = &[
     followed("spec.etcd.logLevel", MEMBERS),
 ];
 
-/// A service of systemd on each host of role `etcd`.
+/// A systemd service on each host with role `etcd`.
 pub const SERVICE: Concern = Concern {
     name: "etcd/service",
     scope: ConcernHosts::Etcd,
@@ -111,7 +111,7 @@ pub const SERVICE: Concern = Concern {
             "/etc/systemd/system/etcd.service",
             "/etc/systemd/system/etcd-backup.service",
             "/etc/systemd/system/etcd-backup.timer",
-            // systemd's own note of when the timer last went off.
+            // systemd's record of when the timer last fired.
             "/var/lib/systemd/timers/stamp-etcd-backup.timer",
             "/var/lib/kk/etcd-restore",
             "/usr/local/bin/etcd",

@@ -1,21 +1,21 @@
-//! Which hosts are members of etcd, and how that is remembered on them.
+//! Which hosts are etcd members, and how membership is recorded on them.
 
 use crate::cluster::Host;
 use crate::host::part::{Absent, Part};
 use crate::install::{EtcdState, Inputs};
 
-/// A member's settings.
+/// A member's configuration file.
 pub const CONFIG: &str = "/etc/etcd/etcd.yaml";
 
-/// Written on a host when it is a member and all members were seen healthy. A host without it that finds others with it
-/// joins them; if none has it, all begin together.
+/// Written once a host is a member and all members were healthy. A host without this file joins the hosts that have it; if none has it, all
+/// bootstrap together.
 const MEMBER: &str = "/var/lib/kk/etcd/member";
 
-/// The hosts of role etcd where an etcd runs already, apart from those that have yet to join it.
+/// The existing etcd members among the hosts with role etcd, without those that have yet to join.
 pub struct Members<'a> {
     pub known: Vec<&'a Host>,
     pub joining: Vec<&'a Host>,
-    /// Whether all known ones run now.
+    /// Whether all known members are running.
     pub all_run: bool,
 }
 
@@ -26,10 +26,10 @@ impl Members<'_> {
     }
 }
 
-/// The members that are there; `None` where etcd has yet to be made.
+/// Returns the existing members; `None` if etcd has not been created yet.
 ///
-/// Who was started and not remembered as a member is still joining; but where nobody is remembered and there is a node
-/// already, etcd was whole before kk remembered it.
+/// A host that was started but not recorded as a member is still joining. But if no host is recorded and a node exists, etcd was complete
+/// before kk recorded it.
 pub fn of<'a>(inputs: &Inputs<'a>) -> Option<Members<'a>> {
     let cluster = inputs.cluster;
     let stands = cluster.control_planes().iter().any(|host| inputs.is_node(host));
@@ -41,8 +41,8 @@ pub fn of<'a>(inputs: &Inputs<'a>) -> Option<Members<'a>> {
         Some(EtcdState::Absent) | None => false,
     };
     let (known, mut joining): (Vec<&Host>, Vec<&Host>) = cluster.etcd_hosts().into_iter().partition(is_member);
-    // Who has begun to join ends first, wherever the cluster file names it: etcd has one learner at a time. One that took too
-    // long to come up, or whose host lost its power meanwhile, was not seen to start and may run by now.
+    // etcd allows one learner at a time, so a host that has begun to join finishes first, regardless of its position in the cluster file. A
+    // host that timed out or lost power was not seen to start, but may be running by now.
     let begun =
         |host: &&Host| inputs.hosts.get(&host.name).is_some_and(|it| it.etcd == EtcdState::Started || it.etcd_runs);
     joining.sort_by_key(|host| !begun(host));
@@ -50,8 +50,8 @@ pub fn of<'a>(inputs: &Inputs<'a>) -> Option<Members<'a>> {
     (!known.is_empty()).then_some(Members { known, joining, all_run })
 }
 
-/// Remembers on the host that it is a member. From then on its settings name an etcd that is there, so that a member
-/// which has lost its data does not begin a new one.
+/// Records on the host that it is a member. From then on its configuration refers to an existing cluster, so that a member that lost its
+/// data does not bootstrap a new one.
 pub fn recorded() -> Part {
     Part::command(
         "Record that the host is an etcd member",
@@ -63,7 +63,7 @@ pub fn recorded() -> Part {
     )
 }
 
-/// What is left of it once etcd is removed from the host.
+/// Deletes the membership record when etcd is removed from the host.
 pub fn forgotten() -> Part {
     Part::Absent(Absent { path: "/var/lib/kk/etcd".into() })
 }

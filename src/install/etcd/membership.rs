@@ -1,7 +1,7 @@
-//! Who the members of etcd are: how one joins those that run, and how one leaves them.
+//! etcd membership changes: adding and removing members.
 //!
-//! A member joins as a learner, which has no vote: until it has caught up, and should it never come up at all, the others
-//! decide as before. One that is added with a vote at once makes two members of one, of which one alone is no majority.
+//! A member joins as a non-voting learner, so the quorum is unchanged until it has caught up, even if it never starts. Adding a voting
+//! member directly would turn one member into two, and one alone is no quorum.
 
 use std::fmt;
 use std::time::Duration;
@@ -15,7 +15,7 @@ use crate::host::{Step, quote};
 use crate::install::templates::Templates;
 use crate::install::{InstallError, etcd, shell};
 
-/// Tells the members, on one of them, of a host that is about to join; nothing is done unless all are healthy.
+/// Adds a joining host to the member list; runs on an existing member. Does nothing unless all members are healthy.
 pub fn announce(cluster: &Cluster, host: &Host) -> Step {
     let (ctl, url) = (etcd::etcdctl(cluster), quote(&peer_url(cluster, host)));
     let known: Vec<String> = cluster.etcd_hosts().into_iter().map(|host| peer_url(cluster, host)).collect();
@@ -37,7 +37,7 @@ pub fn announce(cluster: &Cluster, host: &Host) -> Step {
     Step::new("etcd/announce", format!("Add {} to etcd", host.name), vec![add])
 }
 
-/// Gives a learner its vote, on a member, as soon as it has caught up.
+/// Promotes a learner once it has caught up; runs on an existing member.
 pub fn promote(cluster: &Cluster, host: &Host) -> Step {
     let (ctl, url) = (etcd::etcdctl(cluster), quote(&peer_url(cluster, host)));
     let promoted = Part::command(
@@ -59,7 +59,7 @@ pub fn promote(cluster: &Cluster, host: &Host) -> Step {
     )
 }
 
-/// Takes a member out, on another member. `cluster` still has the host.
+/// Removes a member; runs on another member. `cluster` still contains the host.
 pub fn remove(cluster: &Cluster, host: &Host) -> Step {
     let (ctl, url) = (etcd::etcdctl(cluster), quote(&peer_url(cluster, host)));
     let removed = Part::command(
@@ -74,7 +74,7 @@ pub fn remove(cluster: &Cluster, host: &Host) -> Step {
     Step::new("etcd/remove-member", format!("Remove {} from etcd", host.name), vec![removed, etcd::decides(cluster)])
 }
 
-/// The settings of a member as they are with these members; nothing is restarted.
+/// Updates a member's configuration to the current member list, without a restart.
 pub fn follow(cluster: &Cluster, templates: &Templates, host: &Host) -> Result<Step, InstallError> {
     let config = etcd::config(cluster, templates, host, &etcd::EtcdStart::Existing(&cluster.etcd_hosts()))?;
     Ok(Step::new(
@@ -84,32 +84,33 @@ pub fn follow(cluster: &Cluster, templates: &Templates, host: &Host) -> Result<S
     ))
 }
 
-/// Succeeds where a line of `etcdctl member list` is so: ID, status, name, peer URLs, client URLs, whether a learner.
+/// Returns a command that succeeds if a line of `etcdctl member list` meets the condition. Columns: ID, status, name, peer URLs, client
+/// URLs, is learner.
 fn listed(ctl: &str, url: &str, condition: &str) -> String {
     format!(
         "{ctl} member list 2>/dev/null | awk -F', ' -v url={url} '{condition} {{ found = 1 }} END {{ exit !found }}'"
     )
 }
 
-/// Prints the member's ID. A member that was announced and has never started has no name yet.
+/// Returns a command that prints the member's ID. A member that was added but never started has no name yet.
 fn id_of(ctl: &str, url: &str, name: &str) -> String {
     format!("{ctl} member list | {}", id_filter(url, name))
 }
 
-/// `url` is a word of the shell already.
+/// `url` is already shell-quoted.
 fn id_filter(url: &str, name: &str) -> String {
     let name = quote(name);
     format!("awk -F', ' -v url={url} -v name={name} '$3 == name || $4 == url {{ print $1; exit }}'")
 }
 
-/// A member of etcd, as etcd itself tells.
+/// A member as reported by etcd.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EtcdMember {
-    /// Empty where it was announced and has never started.
+    /// Empty if the member was added but never started.
     pub name: String,
     pub peer_urls: Vec<String>,
     pub learner: bool,
-    /// Whether it answers.
+    /// Whether the member responds.
     pub healthy: bool,
 }
 
@@ -129,13 +130,13 @@ impl fmt::Display for EtcdMember {
     }
 }
 
-/// A script that asks a member about all of them; [`parse`] reads what it prints.
+/// Returns a script that queries one member about all members; [`parse`] reads its output.
 pub fn look(cluster: &Cluster) -> String {
     let ctl = etcd::etcdctl(cluster);
     format!("{ctl} member list -w json || exit 1\necho\n{ctl} endpoint health --cluster -w json 2>/dev/null\nexit 0")
 }
 
-/// Reads what etcdctl printed: one line with the members, one with their health. `None` where there is no list.
+/// Parses etcdctl's output: one line with the members, one with their health. `None` if there is no member list.
 pub fn parse(text: &str) -> Option<Vec<EtcdMember>> {
     #[derive(Deserialize)]
     struct List {

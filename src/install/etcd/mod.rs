@@ -1,4 +1,4 @@
-//! etcd as a systemd service with TLS, one member on each host of role `etcd`; its snapshots, and putting one back.
+//! etcd as a systemd service with TLS, one member on each host with role `etcd`; snapshots and restore.
 
 mod backup;
 mod concern;
@@ -38,22 +38,22 @@ pub use schedule::schedule;
 pub(crate) use schedule::script_path;
 pub use status::{EtcdStatus, MemberStatus, Situation, SnapshotOnHost, read_member, report, status_script};
 
-/// Where KubeKey's users look for etcd's certificates.
+/// The directory where KubeKey users expect etcd's certificates.
 pub const SSL: &str = "/etc/ssl/etcd/ssl";
 
-/// What a member has read when it began: its own pair, which it looks at again at every handshake, and whom it trusts.
+/// The files a member loads at startup: its own certificate and key, which it reloads on every handshake, and the trusted CA.
 pub const CERTIFICATES: &[&str] =
     &["/etc/ssl/etcd/ssl/member.pem", "/etc/ssl/etcd/ssl/member-key.pem", "/etc/ssl/etcd/ssl/ca.pem"];
 
-/// How a member finds the others when its data directory is empty. Once it has data, it reads none of this.
+/// How a member finds the others when its data directory is empty. Ignored once it has data.
 pub enum EtcdStart<'a> {
-    /// All members begin together.
+    /// All members bootstrap together.
     New,
-    /// The others run, and have been told of it; these are all of them and itself.
+    /// The member was added to a running cluster. The list contains all members, including this one.
     Existing(&'a [&'a Host]),
 }
 
-/// Where Prometheus finds a member's metrics, and nothing else.
+/// The metrics-only port that Prometheus scrapes.
 pub const METRICS_PORT: u16 = 2381;
 
 /// etcdctl with this member's own certificate, for scripts on the host.
@@ -64,19 +64,19 @@ pub fn etcdctl(cluster: &Cluster) -> String {
     )
 }
 
-/// Members as etcd wants to be told of them: `name=peer URL`, separated by commas.
+/// Formats members for etcd as comma-separated `name=peer URL` pairs.
 fn initial_cluster(cluster: &Cluster, members: &[&Host]) -> String {
     let members: Vec<String> =
         members.iter().map(|host| format!("{}={}", host.name, peer_url(cluster, host))).collect();
     members.join(",")
 }
 
-/// Where other members find the one on this host.
+/// Returns the peer URL of the member on this host.
 pub fn peer_url(cluster: &Cluster, host: &Host) -> String {
     format!("https://{}:{}", host.internal_ipv4(), cluster.spec.etcd.peer_port)
 }
 
-/// Where API servers find etcd.
+/// Returns the etcd endpoints for the API servers.
 pub fn endpoints(cluster: &Cluster) -> Vec<String> {
     if cluster.spec.etcd.kind == EtcdKind::External {
         return cluster.spec.etcd.external.endpoints.clone();
@@ -85,7 +85,7 @@ pub fn endpoints(cluster: &Cluster) -> Vec<String> {
     members.iter().map(|host| format!("https://{}:{}", host.internal_ipv4(), cluster.spec.etcd.port)).collect()
 }
 
-/// The member has no data that keeps etcd 3.6 from starting.
+/// Ensures that the member has no v2 data, which would keep etcd 3.6 from starting.
 pub fn without_v2_data(cluster: &Cluster) -> Step {
     let values = shell::values(&[("data", &cluster.spec.etcd.data_dir), ("config", CONFIG)]);
     let script = |call: &str| format!("{values}{}{call}", include_str!("v2_data.sh"));
@@ -94,12 +94,12 @@ pub fn without_v2_data(cluster: &Cluster) -> Step {
     Step::new("etcd/v2-data", title, vec![checked])
 }
 
-/// Everything of a member but its start: members of a new etcd wait for each other, so all are started side by side.
+/// Installs a member without starting it. Members of a new etcd wait for each other, so they are started in parallel.
 pub fn install(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     install_release(inputs, host, inputs.component("etcd", host)?)
 }
 
-/// A member takes a release that is on the way to the bundle's; see [`path::through`].
+/// Upgrades a member to an intermediate release on the way to the bundle's; see [`path::through`].
 pub fn go_through(inputs: &Inputs, host: &Host, version: &str) -> Result<Vec<Step>, InstallError> {
     let arch = &inputs.found(host)?.arch;
     let release = inputs
@@ -128,7 +128,7 @@ fn install_release(inputs: &Inputs, host: &Host, component: &Component) -> Resul
     ];
     parts.extend(files(inputs, host)?);
     match members::of(inputs) {
-        // The others run: the member gets its settings when they have been told of it.
+        // The others are running: this member is configured after it has been added to them.
         Some(members) if !members.is_known(host) => {}
         Some(_) => parts.extend(settings(inputs, host, &EtcdStart::Existing(&inputs.cluster.etcd_hosts()))?),
         None => parts.extend(settings(inputs, host, &EtcdStart::New)?),
@@ -136,8 +136,7 @@ fn install_release(inputs: &Inputs, host: &Host, component: &Component) -> Resul
     Ok(Step::new("etcd/install", format!("Install etcd {}", component.version), parts))
 }
 
-/// What a running member has read. They stand in the step that starts it too, so that it is restarted when one of them
-/// had to be put right.
+/// Returns the files that a running member has loaded. They are also part of the start step, so that a changed file causes a restart.
 fn files(inputs: &Inputs, host: &Host) -> Result<Vec<Part>, InstallError> {
     let mut parts = vec![Part::file(format!("{SSL}/ca.pem"), inputs.keys.etcd_ca.certificate.clone())];
     parts.extend(pair(inputs.keys, host)?);
@@ -157,9 +156,9 @@ pub fn pair(keys: &Keys, host: &Host) -> Result<Vec<Part>, InstallError> {
     ])
 }
 
-/// The member's settings as they stand beside a step that starts nothing: who the members are changes with every host
-/// that joins or leaves, and is no reason to restart a member, which has read it once and for all. All other settings
-/// are; where they differ, the last start is forgotten, and the step that starts the member does so again.
+/// Writes the member's configuration in a step that starts nothing. The member list changes whenever a host joins or leaves, and needs no
+/// restart because a member reads it only once. If any other setting differs, the record of the last start is cleared, so that the start
+/// step restarts the member.
 fn settings(inputs: &Inputs, host: &Host, beginning: &EtcdStart) -> Result<[Part; 2], InstallError> {
     let config = config(inputs.cluster, inputs.templates, host, beginning)?;
     let read = Digest::of(what_runs(&config).as_bytes()).hex();
@@ -174,14 +173,14 @@ fn settings(inputs: &Inputs, host: &Host, beginning: &EtcdStart) -> Result<[Part
     Ok([noticed, config_file(inputs.cluster, config)])
 }
 
-/// The settings without the lines that count only before a member has data.
+/// Returns the configuration without the lines that matter only before a member has data.
 fn what_runs(config: &str) -> String {
     let lines = config.lines().filter(|line| !line.starts_with("initial-cluster"));
     lines.flat_map(|line| [line, "\n"]).collect()
 }
 
-/// The member runs with what kk has given it. Its certificate may have been renewed by a run that had no bundle, so that
-/// one counts by the time at which it was written.
+/// Ensures that the member runs with its current files. A run without a bundle may have renewed its certificate, so that file is compared
+/// by modification time.
 fn running(inputs: &Inputs, host: &Host, component: &Component) -> Result<[Part; 2], InstallError> {
     let text = format!(
         "{}{}{}",
@@ -193,7 +192,7 @@ fn running(inputs: &Inputs, host: &Host, component: &Component) -> Result<[Part;
     Ok([service, restart::restart_unit("etcd.service", CERTIFICATES)])
 }
 
-/// The member runs, and the whole cluster answers.
+/// Starts the member and waits until the whole cluster responds.
 pub fn start(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     start_release(inputs, host, inputs.component("etcd", host)?)
 }
@@ -205,12 +204,12 @@ fn start_release(inputs: &Inputs, host: &Host, component: &Component) -> Result<
     Ok(Step::new("etcd/start", "Start etcd", parts))
 }
 
-/// The member runs and has found the others, which have been told of it; it has no vote yet.
+/// Starts a member that was added as a learner, and waits until it has found the others.
 pub fn start_learner(inputs: &Inputs, host: &Host, members: &[&Host]) -> Result<Step, InstallError> {
     Ok(Step::new("etcd/start-learner", "Start etcd as a learner", joined(inputs, host, members)?))
 }
 
-/// The member runs at its new address and has found the others, which have been told of it.
+/// Starts the member at its new address, which the others already know, and waits until it has found them.
 pub fn start_moved(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     let parts = joined(inputs, host, &inputs.cluster.etcd_hosts())?;
     Ok(Step::new("etcd/start-moved", "Start etcd at its new address", parts))
@@ -230,10 +229,10 @@ fn joined(inputs: &Inputs, host: &Host, members: &[&Host]) -> Result<Vec<Part>, 
     Ok(parts)
 }
 
-/// A command that succeeds where every member that has a vote answers, and they agree; it says who does not.
+/// Returns a command that succeeds if all voting members are healthy, and prints those that are not.
 ///
-/// A learner is passed over: it answers no such question, so `--cluster` would find an etcd sick of which one has yet to
-/// be promoted, such as after a run that was killed.
+/// Learners are skipped because they do not answer health checks. `--cluster` would report etcd as unhealthy while a learner awaits
+/// promotion, for example after a killed run.
 pub fn health(cluster: &Cluster) -> String {
     let ctl = etcdctl(cluster);
     format!(
@@ -242,7 +241,7 @@ pub fn health(cluster: &Cluster) -> String {
     )
 }
 
-/// Every member answers, and they agree.
+/// Waits until all members are healthy.
 pub fn healthy(cluster: &Cluster) -> Part {
     Part::wait(
         "Wait until every etcd member is healthy",
@@ -251,7 +250,7 @@ pub fn healthy(cluster: &Cluster) -> Part {
     )
 }
 
-/// A majority of the members agrees, whoever else is down.
+/// Waits until etcd has a quorum, even if some members are down.
 pub fn decides(cluster: &Cluster) -> Part {
     Part::wait(
         "Wait until etcd has quorum",
@@ -260,19 +259,19 @@ pub fn decides(cluster: &Cluster) -> Part {
     )
 }
 
-/// The file of these settings.
+/// Returns the file for this configuration.
 pub fn config_file(cluster: &Cluster, config: String) -> Part {
     settings_of_user::file(CONFIG, config, &[json!(cluster.spec.etcd.extra_args)])
 }
 
-/// A setting of the user's: `auto-compaction-mode=revision`, or a variable of etcd's environment, as KubeKey's files have it.
+/// Parses a user setting: `auto-compaction-mode=revision`, or an etcd environment variable as used in KubeKey files.
 fn setting(arg: &str) -> (String, Value) {
     let (key, value) = arg.trim_start_matches("--").split_once('=').unwrap_or((arg, "true"));
     let key = match key.strip_prefix("ETCD_") {
         Some(name) => name.to_lowercase().replace('_', "-"),
         None => key.to_owned(),
     };
-    // Numbers, switches and lists are written as such: etcd reads its file strictly. All else is a text.
+    // etcd parses its file strictly, so numbers, booleans and lists keep their type. Everything else is a string.
     let typed = |value: &Value| value.is_number() || value.is_boolean() || value.is_array();
     let value = match serde_json::from_str(value).ok().filter(typed) {
         Some(value) => value,
@@ -306,7 +305,7 @@ pub fn config(
     set("max-snapshots", etcd.max_snapshots.map(u64::from));
     set("max-wals", etcd.max_wals.map(u64::from));
     if cluster.spec.monitoring.enabled {
-        // Its other port gives metrics to none but its clients, who may read all that the cluster knows.
+        // The client port serves metrics only to etcd clients, which can read all cluster data.
         optional.insert("listen-metrics-urls".into(), format!("http://{}:{METRICS_PORT}", host.internal_ipv4()).into());
     }
     optional.extend(etcd.extra_args.iter().map(|arg| setting(arg)));

@@ -1,7 +1,7 @@
-//! Members of etcd whose hosts have other addresses than etcd knows.
+//! Moves etcd members whose hosts have changed address.
 //!
-//! While a majority finds each other, etcd is told of the new addresses. Where it does not, the member that has seen most goes on
-//! alone with all data, and the others join it as new members do. Their former data stays beside the new one.
+//! If etcd still has a quorum, it is given the new addresses. Otherwise the member with the highest revision continues alone with all data,
+//! and the others rejoin as new members. Their old data is kept next to the new data.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -15,47 +15,47 @@ use crate::host::part::Part;
 use crate::host::{Step, quote};
 use crate::install::shell;
 
-/// What a host says of its member.
+/// The state of the member on a host.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SeenMember {
-    /// All members, where a majority of them answers.
+    /// All members, if etcd has a quorum.
     pub members: Option<Vec<EtcdMember>>,
-    /// The last change that its data has, where it does not.
+    /// The latest revision in the member's data, if there is no quorum.
     pub revision: Option<u64>,
 }
 
-/// How etcd comes to the addresses of the cluster file.
+/// The plan for moving etcd to the addresses in the cluster file.
 #[derive(Clone, Debug)]
 pub struct EtcdMove<'a> {
-    /// The member through which the others are worked on.
+    /// The member through which the others are updated.
     pub lead: &'a Host,
-    /// How the lead comes to answer.
+    /// How the lead is brought up.
     pub begin: FirstMember,
     /// Members that etcd knows at another address.
     pub moved: Vec<&'a Host>,
-    /// Hosts with data of a member that etcd does not have, or will not have any more. They join again.
+    /// Hosts with data of a member that is no longer in etcd, or soon will not be. They rejoin.
     pub again: Vec<&'a Host>,
 }
 
-/// How the lead comes to answer.
+/// How the lead member is brought up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FirstMember {
-    /// It does already.
+    /// It already responds.
     Answers,
     /// It is the only member.
     Single,
-    /// It leaves the others behind.
+    /// It continues without the other members.
     Alone,
 }
 
-/// Why etcd cannot go on at new addresses.
+/// Why etcd cannot be moved to the new addresses.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 pub enum EtcdMoveRefusal {
     #[error("the data of etcd can be read on {readable} of {all} members only")]
     Unreadable { readable: usize, all: usize },
 }
 
-/// A script that asks a host about its member; [`read`] reads what it prints.
+/// Returns a script that inspects the member on a host; [`read`] parses its output.
 pub fn look_script(cluster: &Cluster) -> String {
     format!(
         "{}{}{}",
@@ -65,7 +65,7 @@ pub fn look_script(cluster: &Cluster) -> String {
     )
 }
 
-/// Reads what the script printed.
+/// Parses the script's output.
 pub fn read(text: &str) -> SeenMember {
     /// etcdutl's JSON (etcdutl/snapshot, `Status`).
     #[derive(Deserialize)]
@@ -79,10 +79,9 @@ pub fn read(text: &str) -> SeenMember {
     }
 }
 
-/// The way from what the hosts say. `is_member`: whether kk has made a member of a host; one that has yet to join is none.
+/// Plans the move from the hosts' reports. `is_member` tells whether kk has made a host a member; false for one that has yet to join.
 ///
-/// # Errors
-/// Nobody answers, and less than a majority has data that can be read: what the others have seen last may be lost.
+/// Fails if no member responds and less than a majority has readable data, because the latest changes could be lost.
 pub fn way<'a>(
     cluster: &'a Cluster,
     is_member: impl Fn(&Host) -> bool,
@@ -103,17 +102,17 @@ pub fn way<'a>(
     if readable.len() * 2 <= members.len() && !members.is_empty() {
         return Err(EtcdMoveRefusal::Unreadable { readable: readable.len(), all: members.len() });
     }
-    // Of several that have seen as much, the first of the cluster file.
+    // On equal revisions, take the first host in the cluster file.
     let Some((lead, _)) = readable.into_iter().rev().max_by_key(|(_, revision)| *revision) else { return Ok(None) };
     let again: Vec<&Host> = members.into_iter().filter(|host| host.name != lead.name).collect();
     let begin = if again.is_empty() { FirstMember::Single } else { FirstMember::Alone };
     Ok(Some(EtcdMove { lead, begin, moved: Vec::new(), again }))
 }
 
-/// A large log is read before a member answers.
+/// A member may have to replay a large log before it responds.
 const SLOWEST: Duration = Duration::from_secs(600);
 
-/// The member on this host answers at its new address, whoever else is not there.
+/// Brings up the member on this host at its new address, even if the others are unavailable.
 pub fn go_on(cluster: &Cluster, lead: &Host, begin: FirstMember) -> Step {
     let title = match begin {
         FirstMember::Alone => format!("Continue etcd with the data of {}", lead.name),
@@ -121,13 +120,13 @@ pub fn go_on(cluster: &Cluster, lead: &Host, begin: FirstMember) -> Step {
     };
     let call = if begin == FirstMember::Answers { "kk_start_service" } else { "kk_go_on" };
     let script = |call: &str| script(cluster, lead, begin == FirstMember::Alone, call);
-    // Of one that answers, only what a run that was cut off has left is put right.
+    // If the member already responds, only clean up after an interrupted run.
     let check = if begin == FirstMember::Answers { "kk_is_service" } else { "kk_goes_on" };
     let part = Part::command(title.clone(), script(check), script(call)).within(SLOWEST);
     Step::new("etcd/moved", title, vec![part])
 }
 
-/// On another member: etcd knows this one at its new address.
+/// Updates this member's address in etcd; runs on another member.
 pub fn tell(cluster: &Cluster, host: &Host) -> Step {
     let title = format!("Tell etcd the new address of {}", host.name);
     let script = |call: &str| script(cluster, host, false, call);
@@ -140,7 +139,7 @@ fn script(cluster: &Cluster, host: &Host, alone: bool, call: &str) -> String {
     format!("{values}{}{}{call}", shell::function("etcdctl", &etcdctl(cluster)), include_str!("moved.sh"))
 }
 
-/// The host has no member any more, and can join. Its data is moved aside under this name.
+/// Removes the member from the host so that it can rejoin. Its data is moved aside under this name.
 pub fn leave_behind(cluster: &Cluster, name: &str) -> Step {
     let data = cluster.spec.etcd.data_dir.trim_end_matches('/');
     let values = shell::values(&[("data", data), ("old", name)]);
@@ -179,7 +178,7 @@ mod tests {
         let found = |revisions| told(way(&cluster, |_| true, &data(revisions)));
         assert_eq!(found([Some(7), Some(9), Some(8)]), "node2 Alone, moved: , again: node1 node3");
         assert_eq!(found([Some(9), Some(9), None]), "node1 Alone, moved: , again: node2 node3");
-        // The member that is missing and the two others may have agreed on more.
+        // A quorum of the other two members may have committed later changes.
         assert_eq!(found([Some(9), None, None]), "the data of etcd can be read on 1 of 3 members only");
         let one = |host: &Host| host.name == "node2";
         assert_eq!(told(way(&cluster, one, &data([None, Some(1), None]))), "node2 Single, moved: , again: ");
@@ -192,7 +191,7 @@ mod tests {
         let list = r#"{"members":[{"ID":1,"name":"node1","peerURLs":["https://192.0.2.11:2380"]},{"ID":2,"name":"node2","peerURLs":["https://198.51.100.12:2380"]}]}"#;
         let seen = read(&format!("members {list}\n"));
         let seen = BTreeMap::from([("node1".to_owned(), seen)]);
-        // The third was left behind by a run that was cut off.
+        // An interrupted run left the third member behind.
         assert_eq!(told(way(&cluster, |_| true, &seen)), "node1 Answers, moved: node2, again: node3");
         let joins = |host: &Host| host.name != "node3";
         assert_eq!(told(way(&cluster, joins, &seen)), "node1 Answers, moved: node2, again: ");

@@ -1,19 +1,19 @@
-//! Which releases etcd goes through on its way to the bundle's. Pure.
+//! The intermediate etcd releases needed to upgrade to the bundle's release. No I/O.
 
 use semver::Version;
 
-/// The least patch of a minor of etcd 3 from which the next minor is safe, as etcd's pages on upgrades to 3.6 and 3.7 name them. Before
-/// 3.5.26, members that were removed or promoted once may come back as such in 3.6. Before 3.5.32, etcdutl does not find all data that
-/// 3.6 refuses.
+/// For each etcd 3 minor version, the lowest patch that can safely upgrade to the next minor, according to etcd's upgrade guides for 3.6
+/// and 3.7. Before 3.5.26, removed or promoted members may reappear in their old state in 3.6. Before 3.5.32, etcdutl does not detect all
+/// data that 3.6 rejects.
 const LEAVE_FROM: &[(u64, u64)] = &[(5, 32), (6, 11)];
 
-/// The least patch where there is no such one: bundles of earlier releases carry it, and sites have them.
+/// The lowest patch accepted if the preferred one is unavailable. Sites have bundles of earlier releases that contain it.
 const MAY_LEAVE_FROM: &[(u64, u64)] = &[(5, 26)];
 
-/// The first minor that refuses data of the version 2 API.
+/// The first minor version that rejects v2 API data.
 const WITHOUT_V2: u64 = 6;
 
-/// Why there is no way.
+/// Why there is no upgrade path.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NoPath {
     #[error("etcd {running} runs, but the bundle has {target}: etcd cannot be downgraded to an earlier minor")]
@@ -52,10 +52,10 @@ impl NoPath {
     }
 }
 
-/// The releases before `target` that all members must have run, in their order: of those that the bundle carries.
+/// Returns, in order, the bundled releases that all members must run before `target`.
 ///
-/// `running` is what the members are of now; a member whose version nobody knows is not among them. Versions are written
-/// with or without a `v`. What is no version of etcd 3 is no business of this.
+/// `running` lists the members' current versions, without unknown ones. The `v` prefix is optional. Anything that is not an etcd 3 version
+/// is ignored.
 pub fn through(running: &[&str], target: &str, carried: &[&str]) -> Result<Vec<String>, NoPath> {
     let mut members: Vec<Version> = running.iter().filter_map(|text| read(text)).collect();
     members.sort();
@@ -100,27 +100,26 @@ pub fn through(running: &[&str], target: &str, carried: &[&str]) -> Result<Vec<S
     }
     match way.is_empty() || newest.minor == running.minor {
         true => Ok(way),
-        // What is on the way would take the newer ones back.
+        // An intermediate release would downgrade the newer members.
         false => Err(NoPath::Apart { lowest: running, highest: newest }),
     }
 }
 
-/// Of the releases of etcd that go with the releases of Kubernetes between two, lowest first, those that a bundle for the
-/// way needs besides the last.
+/// Given the etcd releases of all Kubernetes versions in an upgrade, lowest first, returns those that the bundle needs besides the last.
 pub fn to_carry(all: &[&str]) -> Vec<String> {
     let Some((target, before)) = all.split_last() else { return Vec::new() };
-    // As if the oldest one ran, in the patch that is the worst to leave.
+    // Assume the worst case: the oldest minor version at patch 0.
     let Some(oldest) = before.iter().filter_map(|text| read(text)).min() else { return Vec::new() };
     let oldest = format!("{}.{}.0", oldest.major, oldest.minor);
     through(&[&oldest], target, before).unwrap_or_default()
 }
 
-/// Whether one is a release of another minor than the other, which only an upgrade goes to.
+/// Whether two releases differ in minor version, which only an upgrade may change.
 pub fn is_other_minor(one: &str, other: &str) -> bool {
     matches!((read(one), read(other)), (Some(one), Some(other)) if one.minor != other.minor)
 }
 
-/// Whether a member of this release takes data that a member of the target would refuse.
+/// Whether the running release accepts data that the target release would reject.
 pub fn leaves_v2(running: &str, target: &str) -> bool {
     matches!((read(running), read(target)), (Some(one), Some(other)) if one.minor < WITHOUT_V2 && other.minor >= WITHOUT_V2)
 }

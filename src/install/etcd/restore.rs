@@ -1,12 +1,10 @@
-//! Putting a snapshot back: every member is recreated from it.
+//! Restores a snapshot by recreating every member from it.
 //!
-//! What has been done on a host is recorded there under the name of the restoration, so one that was killed anywhere is
-//! continued by the next run, and a later one of the same snapshot is one of its own. Nothing is removed: the old data
-//! is moved aside.
+//! Each host records its progress under the name of the restore. So the next run resumes a killed restore, and a later restore of the same
+//! snapshot starts afresh. Nothing is deleted: the old data is moved aside.
 //!
-//! etcd is disabled while it must not run, so that a host that restarts meanwhile does not begin a new, empty member.
-//! Its unit is not started through a [`crate::host::part::Unit`], because it is the same service with the same
-//! configuration afterwards: what `kk create cluster` remembers of its start stays true.
+//! etcd is disabled while it must not run, so that a rebooted host does not start a new, empty member. Its unit is not started through a
+//! [`crate::host::part::Unit`], because service and configuration are unchanged: the start recorded by `kk create cluster` stays valid.
 
 use std::time::Duration;
 
@@ -19,25 +17,25 @@ use crate::host::quote_all;
 use crate::install::kubernetes::KUBECTL;
 use crate::install::shell;
 
-/// What kk remembers of restorations on a host, and the snapshot while it is needed.
+/// The directory for restore progress on a host, and for the snapshot while it is needed.
 pub(crate) const STATE: &str = "/var/lib/kk/etcd-restore";
-/// Where static pods lie while their processes must not run: on the file system that they come from.
+/// Where static pod manifests are moved while the pods must not run; on the same file system as the originals.
 const ASIDE: &str = "/etc/kubernetes/kk/aside";
 const MANIFESTS: &str = "/etc/kubernetes/manifests";
-/// The control plane's containers that run.
+/// Lists the running control plane containers.
 const RUNNING: &str = "crictl ps --quiet --name '^kube-(apiserver|controller-manager|scheduler)$'";
-/// By how much revisions are raised, so that no client has seen one of the new ones: what etcd's own pages advise.
+/// The revision bump that etcd's documentation recommends, so that no client has seen any of the new revisions.
 const BUMP: u64 = 1_000_000_000;
 
-/// One restoration.
+/// One restore operation.
 #[derive(Clone, Debug)]
 pub struct Restore {
-    /// Its name: of letters, digits and dashes, and never used for another one.
+    /// A unique name of letters, digits and dashes.
     pub name: String,
-    /// UTC time of its begin as in file names; the old data is kept under it.
+    /// The UTC start time in file name format; used to name the old data.
     pub begun: String,
     pub snapshot: BundleFile,
-    /// etcdutl's hash of the snapshot, where a file beside it tells it: 8 hex digits.
+    /// etcdutl's hash of the snapshot as 8 hex digits, if a file next to the snapshot provides it.
     pub hash: Option<String>,
 }
 
@@ -56,10 +54,10 @@ impl Restore {
     }
 }
 
-/// The snapshot is on the host, and etcdutl has read all of it. Nothing else is touched.
+/// Uploads the snapshot to the host and verifies it with etcdutl. Changes nothing else.
 pub fn upload(restore: &Restore) -> Step {
     let file = restore.file();
-    // The hash is there in decimal: etcdutl prints a number.
+    // etcdutl prints the hash in decimal.
     let hash = restore.hash.as_deref().and_then(|hash| u32::from_str_radix(hash, 16).ok());
     let expected = hash.map_or(String::new(), |hash| format!(" | grep -q '\"hash\":{hash},'"));
     let parts = vec![
@@ -89,10 +87,10 @@ pub fn upload(restore: &Restore) -> Step {
     Step::new("etcd/restore-upload", "Upload the snapshot and verify it", parts)
 }
 
-/// The control plane's processes have ended and stay away, restarts of the kubelet and of the host included: their
-/// manifests are moved aside, which is seen on the host itself by whoever looks, and repeated without harm.
+/// Stops the control plane by moving its manifests aside. This survives restarts of the kubelet and the host, is visible on the host, and
+/// is idempotent.
 pub fn stop_api(restore: &Restore) -> Step {
-    // A kubelet that does not run ends nothing: what is left after a minute is ended without it.
+    // A stopped kubelet terminates nothing, so containers that remain after a minute are stopped directly.
     let stop = Part::command(
         "Stop the API server, the controller manager and the scheduler",
         format!(
@@ -113,7 +111,7 @@ pub fn stop_api(restore: &Restore) -> Step {
     Step::new("etcd/restore-stop-api", "Stop the control plane", vec![private(STATE), stop])
 }
 
-/// The member has ended, and does not come back with the host.
+/// Stops and disables the member, so that it does not start on reboot.
 pub fn stop_members(restore: &Restore) -> Step {
     let parts = vec![Part::command(
         "Stop etcd and its snapshot timer",
@@ -127,7 +125,7 @@ pub fn stop_members(restore: &Restore) -> Step {
     Step::new("etcd/restore-stop", "Stop etcd", parts)
 }
 
-/// The member's data is the snapshot's, and the old data is beside it.
+/// Restores the member's data from the snapshot, keeping the old data next to it.
 pub fn put_back(cluster: &Cluster, host: &Host, restore: &Restore) -> Step {
     let name = format!("before-restore-{}", restore.begun);
     let script = |call: &str, mark: &str| {
@@ -157,7 +155,7 @@ pub fn put_back(cluster: &Cluster, host: &Host, restore: &Restore) -> Step {
     Step::new("etcd/restore-data", "Restore the snapshot", vec![aside, restored])
 }
 
-/// The members run, and agree. The snapshot is of no use on the host any more.
+/// Starts the members, waits until they are healthy, and deletes the snapshot from the host.
 pub fn start_members(cluster: &Cluster, restore: &Restore) -> Step {
     let file = restore.file();
     let stamp = Digest::of(file.as_bytes()).hex();
@@ -178,7 +176,7 @@ pub fn start_members(cluster: &Cluster, restore: &Restore) -> Step {
     Step::new("etcd/restore-start", "Start etcd", parts)
 }
 
-/// The control plane runs again and answers. Its kubelet is started again too: it must not go by pods of another time.
+/// Starts the control plane and waits until it responds. Also restarts the kubelet, so that it does not use stale pod state.
 pub fn start_api(restore: &Restore) -> Step {
     let start = Part::command(
         "Start the API server, the controller manager and the scheduler",
@@ -198,7 +196,7 @@ pub fn start_api(restore: &Restore) -> Step {
     Step::new("etcd/restore-start-api", "Start the control plane", vec![start, ready])
 }
 
-/// The kubelet of a host without control plane has asked the API server again.
+/// Makes the kubelet on a host without a control plane query the API server again.
 pub fn wake_kubelet(restore: &Restore) -> Step {
     let parts = vec![
         private(STATE),
@@ -211,8 +209,7 @@ pub fn wake_kubelet(restore: &Restore) -> Step {
     Step::new("etcd/restore-kubelet", "Restart the kubelet", parts)
 }
 
-/// The kubelets of all nodes have reported to the restored cluster: what it says of nodes by itself is as old as the
-/// snapshot.
+/// Waits until all kubelets have reported to the restored cluster. Until then, node status is as old as the snapshot.
 pub fn reported(cluster: &Cluster) -> Step {
     let names: Vec<&str> = cluster.nodes().into_iter().map(|host| host.name.as_str()).collect();
     let part = Part::wait(

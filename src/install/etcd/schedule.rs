@@ -1,4 +1,4 @@
-//! Snapshots by a timer: a script, a service that runs it once, and the timer that starts the service.
+//! Scheduled snapshots: a script, a oneshot service that runs it, and a timer that starts the service.
 
 use minijinja::context;
 use minijinja::value::Value;
@@ -13,15 +13,15 @@ use crate::install::{Inputs, InstallError, kubekey};
 
 const SERVICE: &str = "/etc/systemd/system/etcd-backup.service";
 const TIMER: &str = "/etc/systemd/system/etcd-backup.timer";
-/// KubeKey's default, which means once a night and not whenever a day has passed.
+/// KubeKey's default period, which means nightly rather than every 24 hours.
 const DAILY: u32 = 1440;
 
-/// Where the script lies.
+/// Returns the path of the backup script.
 pub(crate) fn script_path(folder: &str) -> String {
     format!("{}/etcd-backup.sh", folder.trim_end_matches('/'))
 }
 
-/// The timer runs, as often as the cluster file says; with a period of 0 there is none.
+/// Installs the timer with the period from the cluster file; a period of 0 means no timer.
 pub fn schedule(inputs: &Inputs) -> Result<Step, InstallError> {
     let etcd = &inputs.cluster.spec.etcd;
     let script = script_path(&etcd.backup_script);
@@ -46,7 +46,7 @@ pub fn schedule(inputs: &Inputs) -> Result<Step, InstallError> {
             folder => folder,
             cluster => inputs.cluster.name.clone(),
             keep => etcd.keep_backup_number,
-            // Text of the shell already.
+            // Already valid shell code.
             pattern => Value::from_safe_string(pattern(inputs.cluster)),
             etcdctl => Value::from_safe_string(etcdctl(inputs.cluster)),
         },
@@ -57,13 +57,13 @@ pub fn schedule(inputs: &Inputs) -> Result<Step, InstallError> {
         json!({
             "period": etcd.backup_period,
             "daily": etcd.backup_period == DAILY,
-            // Members need not all write at the same moment.
+            // Stagger the members' snapshots.
             "spread": (u64::from(etcd.backup_period) * 6).min(600),
         }),
     )?;
     let version = Digest::of(format!("{text}{service}{units}").as_bytes()).hex();
     let parts = vec![
-        // Its script has the same name as kk's.
+        // KubeKey's backup script has the same name as kk's.
         kubekey::no_snapshots(),
         Part::Directory(Directory { path: folder.to_owned(), mode: 0o700, owner: "root".into() }),
         Part::script(&script, text),
