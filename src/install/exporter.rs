@@ -1,5 +1,5 @@
-//! node_exporter as a service on each host, and a timer that gives it what it does not know: services that failed, when certificates end,
-//! and when etcd's newest snapshot was taken.
+//! node_exporter as a service on each host, and a timer that adds extra metrics: failed services, certificate expiry, and the time of the
+//! newest etcd snapshot.
 
 use minijinja::context;
 use minijinja::value::Value;
@@ -13,7 +13,7 @@ use crate::digest::Digest;
 use crate::host::part::{Absent, Archive, Part, Unit};
 use crate::host::{Step, quote, quote_all};
 
-/// The exporter and its timer run.
+/// Installs and starts the exporter and its timer.
 pub fn install(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     let component = inputs.component("node-exporter", host)?;
     let (number, arch) = (component.version.trim_start_matches('v'), &component.arch);
@@ -45,7 +45,7 @@ pub fn install(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     Ok(Step::new("monitoring/host", "Install node_exporter", parts))
 }
 
-/// Nothing of it is on the host.
+/// Removes the exporter and its timer from the host.
 pub fn is_gone() -> Step {
     let stopped = [TIMER, EXPORTER].map(|name| {
         Part::Unit(Unit {
@@ -60,7 +60,7 @@ pub fn is_gone() -> Step {
     Step::new("monitoring/gone", "Remove node_exporter", stopped.into_iter().chain(files).collect())
 }
 
-/// The services whose state is a metric.
+/// Returns the services whose state is exported as a metric.
 fn services() -> Vec<String> {
     let scopes = [ConcernHosts::Every, ConcernHosts::Nodes, ConcernHosts::Etcd, ConcernHosts::Registry];
     let mut names: Vec<&str> = scopes.into_iter().flat_map(concerns::services).collect();
@@ -79,7 +79,7 @@ fn script(inputs: &Inputs, host: &Host) -> Result<String, InstallError> {
         "host-metrics.sh",
         context! {
             folder => FOLDER,
-            // Texts of the shell already.
+            // Already shell-quoted.
             services => Value::from_safe_string(quote_all(services().iter().map(String::as_str))),
             certificates => Value::from_safe_string(quote_all(places.iter().map(|place| place.path))),
             snapshots => Value::from_safe_string(snapshots),
@@ -88,7 +88,7 @@ fn script(inputs: &Inputs, host: &Host) -> Result<String, InstallError> {
     )
 }
 
-/// A pattern of the shell that finds the snapshots of etcd's timer.
+/// Returns a shell pattern that matches the snapshots taken by the etcd timer.
 fn snapshots(cluster: &Cluster) -> String {
     format!("{}/{}", quote(cluster.spec.etcd.backup_dir.trim_end_matches('/')), etcd::snapshots_pattern(cluster))
 }

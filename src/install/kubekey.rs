@@ -1,15 +1,15 @@
-//! What KubeKey leaves on hosts of a cluster that was adopted, and what would do the work of `kk` a second time.
+//! Removes KubeKey's leftovers from the hosts of an adopted cluster, including those that duplicate the work of `kk`.
 
 use crate::host::part::Part;
 
 const SCRIPTS: &str = "/usr/local/bin/kube-scripts";
 
-/// KubeKey's timer takes no snapshots of etcd beside that of `kk`. Those that it has taken stay.
+/// Removes KubeKey's etcd snapshot timer, which duplicates that of `kk`. Existing snapshots are kept.
 pub fn no_snapshots() -> Part {
     no_timer("Remove KubeKey's timer for etcd snapshots", "backup-etcd", None)
 }
 
-/// KubeKey's timer renews no certificates beside that of `kk`.
+/// Removes KubeKey's certificate renewal timer, which duplicates that of `kk`.
 pub fn no_renewal() -> Part {
     let script = format!("{SCRIPTS}/k8s-certs-renew.sh");
     no_timer("Remove KubeKey's timer for certificate renewal", "k8s-certs-renew", Some(&script))
@@ -29,8 +29,8 @@ fn no_timer(title: &str, unit: &str, script: Option<&str>) -> Part {
     )
 }
 
-/// Names that `kk` writes to `/etc/hosts` stand in no line of KubeKey's there: whichever comes first leads programs to its address, also
-/// when that is an old one. Its other lines stay.
+/// Removes the names that `kk` manages from KubeKey's lines in `/etc/hosts`, because the first match wins even if its address is outdated.
+/// KubeKey's other lines are kept.
 pub fn no_names() -> Part {
     let script = |call: &str| format!("{}{call}", include_str!("kubekey_names.sh"));
     Part::command(
@@ -40,7 +40,8 @@ pub fn no_names() -> Part {
     )
 }
 
-/// What KubeKey has written to `/etc/hosts` goes with the cluster, and so does its script. Other things of its may be in use: helm, limits.
+/// Removes KubeKey's `/etc/hosts` entries and its script together with the cluster. Its other files, such as helm and limits, may still be
+/// in use.
 pub fn forgotten() -> Part {
     let script = |call: &str| format!("{}{call}", include_str!("kubekey_names.sh"));
     Part::command("Remove KubeKey's lines from /etc/hosts", script("kk_is_forgotten"), script("kk_forget"))
@@ -74,7 +75,7 @@ mod tests {
         192.0.2.11 node1.cluster.local node1
         # END kk hosts
         ");
-        // Without a line between them, the marks go too.
+        // The markers are removed too if no line remains between them.
         let endpoint = "# BEGIN kk endpoint\n127.0.0.1 lb.kubesphere.local\n# END kk endpoint\n";
         std::fs::write(&file, format!("{theirs}{ours}{endpoint}")).unwrap();
         assert!(run("kk_remove_names"));
@@ -100,7 +101,7 @@ mod tests {
         assert!(run("kk_forget") && run("kk_is_forgotten"));
         assert_eq!(std::fs::read_to_string(&file).unwrap(), "127.0.0.1 localhost\n192.0.2.20 git\n");
         assert!(!script.parent().unwrap().exists());
-        // Without its end nobody knows which lines are KubeKey's.
+        // Without the end marker, KubeKey's lines cannot be identified.
         std::fs::write(&file, lines).unwrap();
         assert!(run("kk_is_forgotten"));
     }

@@ -1,8 +1,8 @@
-//! What a cluster needs on hosts. Builds steps; runs nothing.
+//! What a cluster needs on its hosts. Builds steps, but does not run them.
 //!
-//! Each concern (a network plugin, a registry, …) says all about itself in one file, as a [`concern::Concern`]; [`concerns`]
-//! knows all of them. The other modules are about a cluster as a whole: its certificates, its removal, its upgrade. They know the
-//! cluster file, the inventory and what was found on the hosts; versions come from the inventory alone.
+//! Each concern (a network plugin, a registry, …) is fully described in one file, as a [`concern::Concern`]; [`concerns`] lists them all.
+//! The other modules deal with the cluster as a whole: certificates, removal and upgrade. Their inputs are the cluster file, the inventory
+//! and the host facts; versions come only from the inventory.
 
 pub(crate) mod addons;
 pub(crate) mod adopt;
@@ -64,7 +64,7 @@ use certs::Keys;
 use kubernetes::running_settings::{LiveCluster, RESOLVED};
 use templates::Templates;
 
-/// Where hosts name their name servers.
+/// The resolver configuration of hosts.
 pub const RESOLV_CONF: &str = "/etc/resolv.conf";
 
 /// Everything that steps are built from.
@@ -72,20 +72,20 @@ pub const RESOLV_CONF: &str = "/etc/resolv.conf";
 pub struct Inputs<'a> {
     pub cluster: &'a Cluster,
     pub inventory: &'a Inventory,
-    /// Host name → what was found there.
+    /// The findings for each host, by host name.
     pub hosts: &'a BTreeMap<String, HostFindings>,
     pub keys: &'a Keys,
     pub registry: &'a RegistryAccounts,
-    /// Lets hosts join for an hour; recreated for each run.
+    /// The join token, valid for an hour and generated for each run.
     pub bootstrap_token: &'a SecretString,
     pub templates: &'a Templates,
-    /// What the cluster says of its settings, where it runs already.
+    /// The cluster's current settings, if it is already running.
     pub live: Option<&'a LiveCluster>,
-    /// The registries that images of deployed applications are named after. Nodes need a mirror for each.
+    /// The registries in the image names of deployed applications. Nodes need a mirror for each.
     pub application_registries: &'a [String],
 }
 
-/// What was found on a host, as far as steps depend on it.
+/// The host facts that steps depend on.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct HostFindings {
     /// `amd64`, `arm64`.
@@ -94,30 +94,30 @@ pub struct HostFindings {
     pub etcd: EtcdState,
     /// Whether etcd runs there now.
     pub etcd_runs: bool,
-    /// Release of etcd that is installed there.
+    /// The installed etcd version.
     pub etcd_version: Option<String>,
     /// Whether kk has started node_exporter there.
     pub exporter: bool,
     /// The interface that has the host's internal address.
     pub interface: Option<String>,
-    /// Packages of the operating system that it gets.
+    /// The operating system packages to install on the host.
     pub packages: Option<MissingPackages>,
-    /// The name servers that its pods ask for names outside the cluster; `None` where that is not known.
+    /// The name servers that its pods use for external names; `None` if unknown.
     pub name_servers: Option<Vec<String>>,
-    /// For which addresses it has no default route.
+    /// The address families without a default route.
     pub unrouted: UnroutedFamilies,
-    /// Whether kk keeps a route to Services there.
+    /// Whether kk maintains a route to Services on the host.
     pub service_route: bool,
-    /// Version of its control groups; 0 where that is not known.
+    /// The cgroup version; 0 if unknown.
     pub cgroup: u8,
     /// Major and minor version of its kernel.
     pub kernel: Option<(u32, u32)>,
-    /// The numeric kernel parameters in its own files.
+    /// The numeric kernel parameters set in the host's own files.
     pub sysctls: BTreeMap<String, i64>,
     pub firewall: os::firewall::HostFirewall,
 }
 
-/// The servers in the file that the kubelet gives pods. kubeadm names the one of systemd-resolved where that runs.
+/// Returns the name servers in the file that the kubelet gives to pods. kubeadm selects systemd-resolved's file if that service runs.
 fn name_servers(cluster: &Cluster, facts: &Facts) -> Option<Vec<String>> {
     let resolved = facts.unit("systemd-resolved.service").is_some_and(|unit| unit.active);
     let usual = if resolved { RESOLVED } else { RESOLV_CONF };
@@ -126,13 +126,13 @@ fn name_servers(cluster: &Cluster, facts: &Facts) -> Option<Vec<String>> {
     match file {
         Some(RESOLV_CONF) => Some(facts.nameservers.clone()),
         Some(RESOLVED) => Some(facts.resolved_nameservers.clone()),
-        // The kubelet then gives its pods none.
+        // The kubelet then gives its pods no name servers.
         Some("") => Some(Vec::new()),
         _ => None,
     }
 }
 
-/// The families of addresses for which a host has no default route.
+/// The address families for which a host has no default route.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct UnroutedFamilies {
     pub ipv4: bool,
@@ -140,7 +140,7 @@ pub struct UnroutedFamilies {
 }
 
 impl HostFindings {
-    /// What matters of all that a host said.
+    /// Extracts the relevant findings from a host's facts.
     pub fn of(cluster: &Cluster, facts: &Facts) -> Self {
         let node = match (facts.joined, facts.kubelet_conf) {
             (true, true) => NodeState::Joined,
@@ -152,7 +152,7 @@ impl HostFindings {
             (false, true) => EtcdState::Started,
             (false, false) => EtcdState::Absent,
         };
-        // No two hosts have one address, so whichever of the file is on this host is its own.
+        // Addresses are unique, so any cluster file address found on this host is its own.
         let own =
             |found: &&InterfaceAddress| cluster.spec.hosts.iter().any(|host| host.internal_ipv4() == found.address);
         Self {
@@ -178,55 +178,55 @@ impl HostFindings {
     }
 }
 
-/// How far a host has become a member of etcd.
+/// A host's progress in becoming an etcd member.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum EtcdState {
     /// kk has not started etcd here.
     #[default]
     Absent,
-    /// It has, and has not seen all members healthy yet.
+    /// kk has started etcd, but has not yet seen all members healthy.
     Started,
-    /// The host is a member of an etcd that was seen whole.
+    /// The host is a member, and all members were seen healthy.
     Member,
 }
 
-/// How far a host has become a node.
+/// A host's progress in becoming a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum NodeState {
     /// kubeadm has not run here.
     #[default]
     Absent,
-    /// kubeadm began and did not end.
+    /// kubeadm started but did not finish.
     Partial,
-    /// kubeadm has ended well here.
+    /// kubeadm completed successfully.
     Joined,
 }
 
 /// The accounts of the registry that kk installs.
 #[derive(Clone, Debug)]
 pub struct RegistryAccounts {
-    /// Pushes and pulls. No node has it.
+    /// May push and pull. Never stored on nodes.
     pub operator: Account,
-    /// Pulls alone; the distribution registry knows it on the port for nodes alone.
+    /// May only pull. The distribution registry accepts it only on the port for nodes.
     pub nodes: Account,
-    /// Where the registry is Harbor.
+    /// Set if the registry is Harbor.
     pub harbor: Option<HarborSecrets>,
 }
 
-/// What Harbor is made with.
+/// The secrets that Harbor is installed with.
 #[derive(Clone, Debug)]
 pub struct HarborSecrets {
-    /// Password of its administrator.
+    /// The administrator's password.
     pub admin: SecretString,
-    /// The one that it had before, where the site knows of another.
+    /// The previous administrator password, if the site has one.
     pub admin_before: Option<SecretString>,
-    /// Where the site keeps it.
+    /// The site file that stores the password.
     pub admin_file: std::path::PathBuf,
-    /// Password of its database.
+    /// The database password.
     pub database: SecretString,
 }
 
-/// An account: the name, the password, and its bcrypt hash, which is kept so that files stay the same.
+/// An account: name, password and bcrypt hash. The hash is stored so that generated files do not change.
 #[derive(Clone, Debug)]
 pub struct Account {
     pub username: String,
@@ -286,25 +286,25 @@ pub enum InstallError {
 }
 
 impl Inputs<'_> {
-    /// What was found on a host.
+    /// Returns the findings for a host.
     pub fn found(&self, host: &Host) -> Result<&HostFindings, InstallError> {
         self.hosts.get(&host.name).ok_or_else(|| InstallError::UnknownHost { host: host.name.clone() })
     }
 
-    /// The control plane from which the cluster is worked on: the first that is a node already, whatever stands before
-    /// it in the cluster file; in a new cluster the first of the file, which kubeadm initialises.
+    /// Returns the control plane from which the cluster is managed: the first one in the cluster file that has already joined. In a new
+    /// cluster, it is the first one in the file, which kubeadm initialises.
     pub fn first_control_plane(&self) -> Result<&Host, InstallError> {
         let hosts = self.cluster.control_planes();
         let joined = hosts.iter().find(|host| self.is_node(host));
         joined.or(hosts.first()).copied().ok_or(InstallError::NoHost { role: "control-plane" })
     }
 
-    /// Whether the cluster runs and its API does not answer.
+    /// Whether the cluster exists but its API does not respond.
     pub fn is_silent(&self) -> bool {
         self.live.is_none() && self.cluster.control_planes().into_iter().any(|host| self.is_node(host))
     }
 
-    /// Whether kubeadm has ended well on this host.
+    /// Whether kubeadm completed successfully on this host.
     pub fn is_node(&self, host: &Host) -> bool {
         self.hosts.get(&host.name).is_some_and(|found| found.node == NodeState::Joined)
     }

@@ -1,41 +1,41 @@
-//! Images that a cluster asks for, by the names by which it asks for them.
+//! The images that a cluster needs, under the names that it pulls them by.
 
 use super::kubernetes::KUBECTL;
 use super::sources::{image_in, image_of_release};
 use crate::bundle::Inventory;
 
-/// One image that nodes ask for.
+/// One image that nodes pull.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Needed {
     /// The repository, as in `registry.k8s.io/pause`.
     pub repository: String,
-    /// Exactly this tag, or whatever the bundle holds where kubeadm takes it from the configuration that we write.
+    /// The exact tag. `None` accepts the bundle's tag, which kubeadm then gets from the generated configuration.
     pub tag: Option<String>,
-    /// Where no tag is named: the release of Kubernetes that has one of its own.
+    /// Without a tag: the Kubernetes version that determines the tag.
     pub release: Option<String>,
-    /// Why it is asked for.
+    /// Why the image is needed.
     pub because: &'static str,
-    /// Whether the host asks for it as soon as it starts. Otherwise its pods may come to be on any node.
+    /// Whether the host pulls it at startup. Otherwise its pods may be scheduled on any node.
     pub at_start: bool,
 }
 
 impl Needed {
-    /// Whatever tag the bundle holds.
+    /// Requires the image with any tag that the bundle contains.
     pub fn any(repository: &str, because: &'static str) -> Self {
         Self { repository: repository.into(), tag: None, release: None, because, at_start: true }
     }
 
-    /// This tag and no other.
+    /// Requires exactly this tag.
     pub fn tagged(repository: &str, tag: &str, because: &'static str) -> Self {
         Self { tag: Some(tag.to_owned()), ..Self::any(repository, because) }
     }
 
-    /// The tag that goes with a release of Kubernetes.
+    /// Requires the tag that belongs to a Kubernetes version.
     pub fn of_release(repository: &str, release: &str, because: &'static str) -> Self {
         Self { release: Some(release.to_owned()), ..Self::any(repository, because) }
     }
 
-    /// The bundle's image that serves this need.
+    /// Returns the bundle's image that meets this requirement.
     pub fn in_bundle(&self, inventory: &Inventory) -> Option<String> {
         match &self.tag {
             Some(tag) => {
@@ -58,7 +58,7 @@ impl Needed {
     }
 }
 
-/// A command that prints the images which workloads name, one a line. Old revisions of a Deployment are not among them.
+/// Returns a command that prints the images used by workloads, one per line. Old Deployment revisions are not included.
 pub fn by_workloads() -> String {
     const WORKLOADS: &str =
         "pods,replicationcontrollers,deployments.apps,daemonsets.apps,statefulsets.apps,jobs.batch,cronjobs.batch";

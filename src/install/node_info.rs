@@ -1,11 +1,11 @@
-//! What the API server knows of its nodes: the versions of kubelet and container runtime.
+//! The kubelet and container runtime versions of the nodes, as reported by the API server.
 
 use std::collections::BTreeMap;
 
 use super::kubernetes::KUBECTL;
 use crate::printable;
 
-/// More lines than any cluster has nodes.
+/// The line limit, above the node count of any cluster.
 const MOST_NODES: usize = 10_000;
 
 /// Versions that run on a node.
@@ -17,14 +17,14 @@ pub struct NodeVersions {
     pub runtime: String,
 }
 
-/// A script for a control plane; it prints what [`parse`] reads.
+/// Returns a script for a control plane; [`parse`] reads its output.
 pub fn script() -> String {
     let fields = ["metadata.name", "status.nodeInfo.kubeletVersion", "status.nodeInfo.containerRuntimeVersion"];
     let columns = fields.map(|field| format!("{{.{field}}}")).join(r#"{"\t"}"#);
     format!("{KUBECTL} get nodes -o 'jsonpath={{range .items[*]}}{columns}{{\"\\n\"}}{{end}}'\n")
 }
 
-/// The nodes by name. Lines that mean nothing are passed over: a host may say anything.
+/// Returns the nodes by name. The output is untrusted, so invalid lines are skipped.
 pub fn parse(answer: &str) -> BTreeMap<String, NodeVersions> {
     let nodes = answer.lines().take(MOST_NODES).filter_map(|line| {
         let mut words = line.splitn(3, '\t').map(printable::value);

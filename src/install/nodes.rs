@@ -1,4 +1,4 @@
-//! Nodes once they are there: whether all is well; and how they leave the cluster.
+//! Readiness checks for joined nodes, and their removal from the cluster.
 
 use std::time::Duration;
 
@@ -8,18 +8,18 @@ use crate::cluster::Cluster;
 use crate::host::part::Part;
 use crate::host::{Step, Watch, quote, quote_all};
 
-/// Every node is ready, and DNS and the network plugin run.
+/// Waits until every node is Ready, and DNS and the network plugin are running.
 pub fn ready(inputs: &Inputs) -> Result<Step, InstallError> {
     Ok(all_ready(inputs.cluster).watching(Watch::Cluster))
 }
 
-/// Waits until all nodes are ready, and all that the cluster file chooses; needs no bundle.
+/// Waits until all nodes and all concerns of the cluster file are ready; needs no bundle.
 pub fn all_ready(cluster: &Cluster) -> Step {
     let ready = concerns::chosen(cluster).flat_map(|concern| (concern.ready)(cluster));
     Step::new("nodes/ready", "Wait for the cluster", [nodes_ready(cluster)].into_iter().chain(ready).collect())
 }
 
-/// Takes a node out of the cluster.
+/// Removes a node from the cluster.
 pub fn forget(node: &str) -> Step {
     let word = quote(node);
     let part = Part::command(
@@ -30,8 +30,8 @@ pub fn forget(node: &str) -> Step {
     Step::new("nodes/delete", format!("Remove node {node} from the cluster"), vec![part])
 }
 
-/// Every node is ready, by the word of its kubelet; those that the run does without are not waited for. Where `kk` brings no network plugin,
-/// a node may lack one still: an addon brings it, or somebody else.
+/// Waits until every kubelet reports Ready, except on skipped nodes. If `kk` installs no network plugin, a node may still lack one, which
+/// an addon or the site provides later.
 pub fn nodes_ready(cluster: &Cluster) -> Part {
     let names: Vec<&str> = cluster.nodes().into_iter().map(|host| host.name.as_str()).collect();
     let count = names.len();
@@ -41,7 +41,7 @@ pub fn nodes_ready(cluster: &Cluster) -> Part {
     );
     let lacking =
         if cluster.spec.network.plugin.is_addon() { " | sed 's/ False .*NetworkPluginNotReady.*/ True/'" } else { "" };
-    // With one name kubectl prints the object and not a list.
+    // Given a single name, kubectl prints the object instead of a list.
     let names = if count == 1 { String::new() } else { quote_all(&names) };
     let states = format!("{KUBECTL} get nodes {names} -o 'jsonpath={rows}'{lacking}");
     Part::wait_after(

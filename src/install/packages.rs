@@ -1,4 +1,4 @@
-//! Packages of the operating system, from the bundle: the host's own sources are neither asked nor changed.
+//! Installs operating system packages from the bundle. The host's own repositories are neither used nor changed.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -10,12 +10,11 @@ use crate::host::part::{Archive, Part};
 use crate::host::{Facts, Step};
 use crate::packages::Manager;
 
-/// Where a host unpacks the repository while it installs from it.
+/// The directory where a host unpacks the package repository during installation.
 const REPOSITORY: &str = "/var/lib/kk/packages";
 
-/// What nodes are better off with, besides what is needed: kubeadm and network plugins call some of these, and KubeKey installs them.
-/// Not chrony: on Debian and Ubuntu it takes the place of the time service that a host has, and asks servers that no site reaches.
-/// It comes where the cluster file names servers.
+/// Optional tools for nodes: kubeadm and network plugins call some of them, and KubeKey installs them. chrony is installed only if the
+/// cluster file lists time servers: on Debian and Ubuntu it replaces the host's time service and uses servers that no site can reach.
 pub const USEFUL: &[Tool] = &[
     ("conntrack", "conntrack", "conntrack-tools"),
     ("ebtables", "ebtables", "ebtables"),
@@ -24,7 +23,7 @@ pub const USEFUL: &[Tool] = &[
     ("socat", "socat", "socat"),
 ];
 
-/// The package of a command.
+/// Returns the package that provides a command.
 pub fn package(tool: &Tool, manager: Manager) -> &'static str {
     match manager {
         Manager::Apt => tool.1,
@@ -40,13 +39,13 @@ pub fn named(cluster: &Cluster, manager: Manager) -> &[String] {
     }
 }
 
-/// Of these tools, and of what is useful, the packages of those that a host lacks.
+/// Returns the packages of those required and optional tools that a host lacks.
 pub fn of_missing_tools(tools: &[Tool], facts: &Facts, manager: Manager) -> BTreeSet<String> {
     let missing = tools.iter().chain(USEFUL).filter(|(command, ..)| !facts.commands.contains(*command));
     missing.map(|tool| package(tool, manager).to_owned()).collect()
 }
 
-/// Prints those of these packages that a host has not installed, a line each.
+/// Returns a script that prints those of these packages that are not installed, one per line.
 pub fn missing_script(names: &[String]) -> String {
     format!("{}kk_missing_packages", script(names))
 }
@@ -57,7 +56,7 @@ fn script<'a>(names: impl IntoIterator<Item = &'a String>) -> String {
     format!("{values}{}", include_str!("packages.sh"))
 }
 
-/// Installs what the host lacks. What was unpacked for it goes afterwards, also that of a run which was cut off.
+/// Installs the missing packages, then deletes the unpacked files, including those of an interrupted run.
 pub fn install(inputs: &Inputs, host: &Host) -> Result<Option<Step>, InstallError> {
     let Some(missing) = &inputs.found(host)?.packages else { return Ok(None) };
     let names: Vec<&str> = missing.names.iter().map(String::as_str).collect();
@@ -76,7 +75,7 @@ pub fn install(inputs: &Inputs, host: &Host) -> Result<Option<Step>, InstallErro
             script("kk_install_packages"),
         )
         .within(Duration::from_secs(1800)),
-        // A command, as it is looked at again when the ones before it have changed something.
+        // A command, because commands are checked again after earlier parts have changed something.
         Part::command("Remove its unpacked files", script("kk_packages_are_gone"), script("kk_remove_packages")),
     ];
     Ok(Some(Step::new("os/packages", "Install packages of the operating system", parts)))
@@ -95,7 +94,7 @@ mod tests {
         }
     }
 
-    /// Whether the unfinished packages are dealt with, and how often dpkg was asked, where it ends so twice.
+    /// Returns whether the unfinished packages get configured, and the number of dpkg calls, if dpkg fails twice with this error.
     fn configured(error: &str) -> (bool, usize) {
         let folder = tempfile::tempdir().unwrap();
         let asked = folder.path().join("asked");

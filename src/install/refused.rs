@@ -1,4 +1,4 @@
-//! Changes of the cluster file that a running cluster does not take.
+//! Cluster file changes that cannot be applied to a running cluster.
 
 use std::fmt;
 
@@ -13,7 +13,7 @@ use crate::cluster::{Cluster, Host};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RefusedChange {
     pub path: &'static str,
-    /// Where the value differs by host.
+    /// The host, if the value is per host.
     pub host: Option<String>,
     pub now: String,
     pub wanted: String,
@@ -29,7 +29,7 @@ impl fmt::Display for RefusedChange {
     }
 }
 
-/// Everything that the cluster file wants otherwise, and that a running cluster keeps.
+/// Returns every immutable field whose value in the cluster file differs from the running cluster.
 pub fn refused(cluster: &Cluster, live: &LiveCluster) -> Vec<RefusedChange> {
     let mut refused = Vec::new();
     for ClusterField { path, change } in concerns::chosen(cluster).flat_map(|concern| concern.fields) {

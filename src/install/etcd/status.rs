@@ -1,4 +1,4 @@
-//! How members of etcd are: what a host is asked, and what its answers mean.
+//! The status of etcd members: the script that queries a host, and the parser for its output.
 
 use std::collections::BTreeMap;
 
@@ -11,22 +11,22 @@ use crate::host::quote;
 use crate::install::shell;
 use crate::quantity;
 
-/// How etcd is, member by member in the order of the cluster file.
+/// The status of etcd, with members in cluster file order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct EtcdStatus {
     pub cluster: String,
-    /// Every member is well, and there is no alarm.
+    /// All members are healthy and there are no alarms.
     pub healthy: bool,
     pub members: Vec<MemberStatus>,
 }
 
-/// One member, as far as it could be seen.
+/// The status of one member, as far as it is known.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct MemberStatus {
     pub host: String,
-    /// The name that etcd knows it by.
+    /// The member name in etcd.
     pub name: String,
     pub healthy: bool,
     /// Why it is not healthy, in a sentence without a full stop.
@@ -36,7 +36,7 @@ pub struct MemberStatus {
     pub version: Option<String>,
     pub leader: bool,
     pub learner: bool,
-    /// Bytes of the database file, and how many of them hold something.
+    /// The size of the database file in bytes; `db_size_in_use` is the part in use.
     pub db_size: Option<u64>,
     pub db_size_in_use: Option<u64>,
     pub revision: Option<u64>,
@@ -53,13 +53,13 @@ pub struct MemberStatus {
 #[serde(rename_all = "camelCase")]
 pub struct SnapshotOnHost {
     pub file: String,
-    /// `2026-11-24 03:07:43 UTC`: when it was written.
+    /// When it was written: `2026-11-24 03:07:43 UTC`.
     pub time: String,
     /// Bytes.
     pub size: u64,
 }
 
-/// What one host said: of its own member, and of what all members know.
+/// One host's report on its own member and on the cluster-wide state.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Situation {
     pub member: MemberStatus,
@@ -72,7 +72,7 @@ pub struct Situation {
     cluster_id: Option<u64>,
 }
 
-/// A script that changes nothing and asks the host's own member. Lines of a word, a space and what was found.
+/// Returns a read-only script that queries the host's own member. Each output line is a key, a space and a value.
 pub fn status_script(cluster: &Cluster) -> String {
     let etcdctl = format!("{} --dial-timeout 3s --command-timeout 6s", etcdctl(cluster));
     let folder = quote(cluster.spec.etcd.backup_dir.trim_end_matches('/'));
@@ -80,8 +80,8 @@ pub fn status_script(cluster: &Cluster) -> String {
     format!("set -- {folder}/{}\n{etcdctl}{}", pattern(cluster), include_str!("status.sh"))
 }
 
-// What etcdctl prints: its own Go structs and those of etcd's API (etcdctl/ctlv3/command/ep_command.go,
-// api/etcdserverpb/rpc.proto), with every field that may be missing.
+// etcdctl's output: its own Go structs and those of etcd's API (etcdctl/ctlv3/command/ep_command.go, api/etcdserverpb/rpc.proto). Any field
+// may be missing.
 
 #[derive(Deserialize)]
 struct Endpoint {
@@ -146,7 +146,7 @@ struct Alarm {
     alarm: u64,
 }
 
-/// What [`status_script`] printed on this host.
+/// Parses the output of [`status_script`] on this host.
 pub fn read_member(host: &str, stdout: &str) -> Situation {
     let value = |key: &str| {
         stdout.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix(' ')).unwrap_or_default().trim()
@@ -219,20 +219,20 @@ fn or<'a>(text: &'a str, otherwise: &'a str) -> &'a str {
     if text.is_empty() { otherwise } else { text }
 }
 
-/// Seconds since 1970, bytes, path.
+/// Parses a line with: seconds since 1970, size in bytes, path.
 fn read_backup(line: &str) -> Option<SnapshotOnHost> {
     let mut words = line.splitn(3, ' ');
     let (time, size, file) = (words.next()?.parse().ok()?, words.next()?.parse().ok()?, words.next()?);
     Some(SnapshotOnHost { file: file.to_owned(), time: quantity::moment(time), size })
 }
 
-/// What all hosts said together: names, alarms, and whether members belong to one cluster.
+/// Combines the reports of all hosts: names, alarms, and whether the members belong to one cluster.
 pub fn report(cluster: &Cluster, situations: Vec<Situation>) -> EtcdStatus {
     let mut names = BTreeMap::new();
     let mut alarms: BTreeMap<u64, Vec<String>> = BTreeMap::new();
     for situation in &situations {
         names.extend(situation.names.clone());
-        // All of them know the same alarms; one that is behind knows fewer.
+        // All members share the same alarms, but a lagging member may know fewer.
         for (member, list) in &situation.alarms {
             let known = alarms.entry(*member).or_default();
             for alarm in list {
@@ -268,7 +268,7 @@ pub fn report(cluster: &Cluster, situations: Vec<Situation>) -> EtcdStatus {
 }
 
 impl Situation {
-    /// A host that could not be asked.
+    /// The status of a host that could not be queried.
     pub fn unseen(host: &str, why: String) -> Self {
         let member = MemberStatus {
             host: host.to_owned(),

@@ -1,30 +1,30 @@
-//! What is in data directories and is not kk's: asked before an installation, and told after a removal.
+//! Finds files in data directories that do not belong to kk. Checked before installation and reported after removal.
 
 use super::ProgramFolder;
 use crate::cluster::Cluster;
 use crate::host::facts::DataFolder as Found;
 
-/// Names that are told of one directory.
+/// The maximum number of names reported per directory.
 const MOST_NAMES: usize = 5;
 
-/// A script that says where each data directory of a host leads, and what it holds that is somebody else's.
+/// Returns a script that prints the resolved path of each data directory and the foreign files in it.
 pub fn foreign_script(cluster: &Cluster, data: &[&ProgramFolder]) -> String {
     told(cluster, data, "kk_foreign")
 }
 
-/// A script that says what these data directories of a host still hold.
+/// Returns a script that prints what remains in these data directories.
 pub fn left_script(cluster: &Cluster, data: &[&ProgramFolder]) -> String {
     format!("{FIXED}{}", told(cluster, data, ":"))
 }
 
-/// Directories of fixed names, which stay where something of others is mounted in them.
+/// Directories with fixed paths, which remain if a foreign file system is mounted inside them.
 const FIXED: &str = "\
 for kk_at in /etc/kubernetes /var/lib/kubelet /var/lib/cni /opt/cni/bin; do
   [ ! -d \"$kk_at\" ] || { echo \"folder - $kk_at\"; find \"$kk_at\" -mindepth 1 -maxdepth 1 ! -name lost+found -printf 'holds %f\\n' | head -n 6; }
 done
 ";
 
-/// One line for each directory, and one for each of the first names in it where the condition holds.
+/// Prints one line per directory and, if the condition is true, one for each of its first entries.
 fn told(cluster: &Cluster, data: &[&ProgramFolder], condition: &str) -> String {
     let look = |data: &&ProgramFolder| {
         let call = format!(
@@ -41,7 +41,7 @@ fn told(cluster: &Cluster, data: &[&ProgramFolder], condition: &str) -> String {
     format!("{looks}exit 0\n")
 }
 
-/// Reads what such a script about these directories printed. Names come from the host and may be anything.
+/// Parses the output of these scripts. The names come from the host and are untrusted.
 pub fn read(data: &[&ProgramFolder], stdout: &str) -> Vec<Found> {
     let mut folders: Vec<Found> = Vec::new();
     for line in stdout.lines().take(64) {

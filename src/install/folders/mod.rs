@@ -1,5 +1,4 @@
-//! Data directories of programs that `kk` installs: marked on their hosts when they are made or first used, and emptied only by
-//! that mark.
+//! The data directories of services that `kk` installs. They are marked when created or first used, and only marked ones are ever emptied.
 
 mod foreign_files;
 #[cfg(test)]
@@ -13,23 +12,23 @@ pub use foreign_files::{foreign_script, left_script, read};
 
 const MARKS: &str = include_str!("marks.sh");
 
-/// The data directory of a program that `kk` installs.
+/// The data directory of a service that `kk` installs.
 #[derive(Debug)]
 pub struct ProgramFolder {
-    /// The program: `etcd`. The archive that it came in has the same name.
+    /// The service, such as `etcd`. Its archive has the same name.
     pub name: &'static str,
-    /// Where the cluster file names the directory: `spec.etcd.dataDir`.
+    /// The cluster file field for the directory: `spec.etcd.dataDir`.
     pub field: &'static str,
-    /// The directory, as the cluster file has it.
+    /// Returns the directory from the cluster file.
     pub path: fn(&Cluster) -> &str,
-    /// The program's settings, as kk writes them.
+    /// The service's configuration file, written by kk.
     pub settings: &'static str,
-    /// Names that the program, and kk for it, give to what is in the directory: patterns, as words of a shell.
+    /// Shell patterns for the entries that the service, or kk on its behalf, creates in the directory.
     pub names: &'static str,
 }
 
 impl ProgramFolder {
-    /// A script that begins with everything that is known of the directory, and calls a function of `marks.sh`.
+    /// Returns a script that sets the directory's variables and calls a function of `marks.sh`.
     fn script(&self, cluster: &Cluster, call: &str) -> String {
         let (name, folder) = (self.name, quote((self.path)(cluster)));
         format!(
@@ -40,7 +39,7 @@ impl ProgramFolder {
     }
 }
 
-/// The directory is there and marked as kk's, unless it holds somebody else's data: then it is used, and never emptied.
+/// Creates the directory and marks it as kk's. A directory with foreign data is used, but not marked and never emptied.
 pub fn marked(cluster: &Cluster, data: &ProgramFolder) -> Part {
     Part::command(
         format!("Mark {} as the data directory of {}", (data.path)(cluster), data.name),
@@ -49,7 +48,7 @@ pub fn marked(cluster: &Cluster, data: &ProgramFolder) -> Part {
     )
 }
 
-/// The directory is marked as kk's with all that is in it: the cluster that it is for was taken over.
+/// Marks the directory and all its contents as kk's, for an adopted cluster.
 pub fn adopted(cluster: &Cluster, data: &ProgramFolder) -> Part {
     Part::command(
         format!("Mark {} as the data directory of {}", (data.path)(cluster), data.name),
@@ -58,7 +57,7 @@ pub fn adopted(cluster: &Cluster, data: &ProgramFolder) -> Part {
     )
 }
 
-/// The same where settings of another installer name the directory; any other directory stays unmarked.
+/// Like [`adopted`], but only if another installer's configuration refers to the directory.
 pub fn adopted_of(cluster: &Cluster, data: &ProgramFolder, settings: &str) -> Part {
     let named = format!("grep -qE {} {settings} 2>/dev/null", quote(&format!("^[^#]*[ :]{}/*$", (data.path)(cluster))));
     Part::command(
@@ -68,8 +67,8 @@ pub fn adopted_of(cluster: &Cluster, data: &ProgramFolder, settings: &str) -> Pa
     )
 }
 
-/// The program's data is gone from the directories that are marked. The directories stay, as they are often mount points, and so does what
-/// others have put or mounted there.
+/// Deletes the service's data from marked directories. The directories remain, since they are often mount points, and so do foreign files
+/// and mounts.
 pub fn emptied(cluster: &Cluster, data: &ProgramFolder) -> Part {
     Part::command(
         format!("Remove the data of {} from {}", data.name, (data.path)(cluster)),

@@ -1,4 +1,4 @@
-//! The steps of a removal, run for real in a root of their own, with others' data and mounts all around.
+//! Runs the removal steps for real in a scratch root, surrounded by foreign data and mounts.
 
 use std::process::Command;
 
@@ -13,17 +13,17 @@ use crate::plan::tests::cluster;
 
 const SCRATCH: &str = include_str!("scratch.sh");
 const SHELLS: [&str; 2] = ["dash", "bash --posix"];
-/// What others would notice: a command that a name has smuggled in would make it.
+/// The file that a command injected through a name would create.
 const CANARY: &str = "canary";
 
-/// Runs a script after a setup, and gives what it printed, and which files there are then.
+/// Runs a script after a setup; returns its output and the files that exist afterwards.
 fn in_scratch(shell: &str, setup: &str, script: &str) -> (String, Vec<String>) {
     let (folder, texts) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
     std::fs::write(texts.path().join("setup"), setup).unwrap();
     std::fs::write(texts.path().join("script"), script).unwrap();
     let mut unshare = Command::new("unshare");
     unshare.args(["--mount", "--propagation", "private", "--uts", "--ipc", "--net", "--pid", "--fork"]);
-    // Without root's rights, only a user namespace may mount.
+    // Without root privileges, mounting needs a user namespace.
     if !std::fs::metadata("/proc/self").is_ok_and(|own| std::os::unix::fs::MetadataExt::uid(&own) == 0) {
         unshare.arg("--map-root-user");
     }
@@ -35,7 +35,7 @@ fn in_scratch(shell: &str, setup: &str, script: &str) -> (String, Vec<String>) {
     (said.to_owned(), files.lines().map(str::to_owned).collect())
 }
 
-/// Programs of a host that stop services, and do nothing here.
+/// No-op stubs for the host commands that stop services.
 const PROGRAMS: &str = "mkdir -p /fake\nfor each in systemctl crictl pgrep pkill iptables-save nft flock; do\n\
                         printf '#!/bin/sh\\nexit 0\\n' >/fake/$each; chmod +x /fake/$each; done\n\
                         printf '#!/bin/sh\\nexit 1\\n' >/fake/pgrep\n";
@@ -47,7 +47,7 @@ fn applied(step: &Step) -> (String, ResultMarker) {
     (apply_script(step, &(0..step.parts.len()).collect::<Vec<_>>(), &places, &marker), marker)
 }
 
-/// Runs the steps one after the other, and insists that every part of them holds then.
+/// Runs the steps in order and asserts that every part is satisfied afterwards.
 fn run(shell: &str, setup: &str, steps: &[Step]) -> Vec<String> {
     let scripts: Vec<(String, ResultMarker)> = steps.iter().map(applied).collect();
     let script: String = scripts.iter().map(|(text, _)| format!("{shell} -s <<'KK_STEP'\n{text}KK_STEP\n")).collect();
@@ -78,7 +78,7 @@ fn marks(cluster: &Cluster) -> Step {
     Step::new("test/mark", "Mark", all.map(|data| marked(cluster, data)).into())
 }
 
-/// The programs are installed, and their settings name their directories.
+/// Sets up installed services whose configuration refers to their directories.
 fn installed(cluster: &Cluster) -> String {
     let of = |data: &ProgramFolder| {
         let (file, folder) = (data.settings, quote((data.path)(cluster)));
@@ -91,7 +91,7 @@ fn installed(cluster: &Cluster) -> String {
     format!("mkdir -p /var/lib/kk/archives\n{}", [&ETCD, &REGISTRY, &CONTAINERD].map(of).concat())
 }
 
-/// What the programs write, and what others put beside it: files, a link outward, file systems and directories mounted inside.
+/// Fills a directory with service data and foreign content: files, an outward symlink, and mounted file systems and directories.
 fn filled(folder: &str) -> Step {
     let folder = quote(folder);
     let fill = format!(
@@ -137,13 +137,13 @@ fn only_what_is_kks_goes_whatever_the_folder_is_called() {
 fn a_folder_without_a_mark_stays() {
     let cluster = with_folder("/data");
     let theirs = "mkdir -p /data/etcd/member /data/registry/docker\necho x >/data/etcd/member/x\necho x >/data/registry/docker/x\n";
-    // Not even an installation that was told to go on makes it kk's.
+    // Even a forced installation does not mark the directory as kk's.
     let steps = [marks(&cluster), remove::etcd(&cluster, true), remove::registry(&cluster, true)];
     for shell in SHELLS {
         let files = run(shell, theirs, &steps);
         assert_eq!(below(&files, "data"), ["data/etcd/member/x", "data/registry/docker/x"]);
     }
-    // An earlier kk has set no marks: its settings and its archives say as much.
+    // An earlier kk set no marks; its configuration and archives show that the directory is kk's.
     let earlier = "mkdir -p /etc/etcd /var/lib/kk/archives\necho 'data-dir: /data/etcd' >/etc/etcd/etcd.yaml\n\
                    : >/var/lib/kk/archives/etcd.names\necho x >/data/etcd/notes\n";
     for shell in SHELLS {

@@ -6,11 +6,11 @@ use crate::digest::Digest;
 use crate::host::part::Part;
 use crate::install::{Inputs, InstallError};
 
-/// Where policies are on control planes, and where the logs go.
+/// The directories for audit policies and audit logs on control planes.
 const POLICIES: &str = "/etc/kubernetes/audit";
 const LOGS: &str = "/var/log/kubernetes/audit";
 
-/// The policy and its path; `None` where nothing is logged. Another policy lies at another path, as API servers read it once.
+/// Returns the policy and its path; `None` if auditing is off. A changed policy gets a new path, because API servers read it only once.
 fn policy(inputs: &Inputs) -> Result<Option<(String, String)>, InstallError> {
     if inputs.cluster.spec.kubernetes.audit.enabled != Some(true) {
         return Ok(None);
@@ -20,7 +20,7 @@ fn policy(inputs: &Inputs) -> Result<Option<(String, String)>, InstallError> {
     Ok(Some((format!("{POLICIES}/policy-{}.yaml", digest.get(..12).unwrap_or_default()), text)))
 }
 
-/// Flags of API servers: a log of 100 MB, ten former ones, nothing older than 30 days.
+/// Returns the API server flags: logs of 100 MB, ten rotated files, nothing older than 30 days.
 pub(super) fn args(inputs: &Inputs) -> Result<Vec<(&'static str, String)>, InstallError> {
     let Some((path, _)) = policy(inputs)? else { return Ok(Vec::new()) };
     Ok(vec![
@@ -32,17 +32,17 @@ pub(super) fn args(inputs: &Inputs) -> Result<Vec<(&'static str, String)>, Insta
     ])
 }
 
-/// Directories of the host that API servers see, as kubeadm takes them.
+/// Returns the host directories mounted into API servers, in kubeadm's format.
 pub(super) fn volumes(inputs: &Inputs) -> Option<Value> {
     let volume = |name: &str, path: &str| json!({ "name": name, "hostPath": path, "mountPath": path, "pathType": "DirectoryOrCreate" });
     let mut policies = volume("audit-policy", POLICIES);
-    // kubeadm's record leaves out what is false.
+    // kubeadm's stored configuration omits false values.
     policies["readOnly"] = true.into();
     let wanted = inputs.cluster.spec.kubernetes.audit.enabled == Some(true);
     wanted.then(|| json!([policies, volume("audit-log", LOGS)]))
 }
 
-/// The policy, on a control plane.
+/// Returns the policy file for a control plane.
 pub(super) fn parts(inputs: &Inputs) -> Result<Option<Part>, InstallError> {
     Ok(policy(inputs)?.map(|(path, text)| Part::file(path, text)))
 }

@@ -15,10 +15,10 @@ const SCRIPT: &str = "/usr/local/sbin/kk-renew-certs";
 pub const RENEWAL: &str = "/etc/systemd/system/kk-renew-certs.service";
 const TIMER: &str = "/etc/systemd/system/kk-renew-certs.timer";
 const UNIT: &str = "kk-renew-certs.timer";
-/// systemd's own note of when the timer last went off.
+/// systemd's record of when the timer last fired.
 const STAMP: &str = "/var/lib/systemd/timers/stamp-kk-renew-certs.timer";
 
-/// The timer, or that there is none.
+/// Installs or removes the timer, according to the cluster file.
 pub fn auto_renew(cluster: &Cluster, templates: &Templates, host: &Host) -> Result<Step, InstallError> {
     let id = "kubernetes/auto-renew";
     if !cluster.spec.kubernetes.auto_renew_certs {
@@ -40,7 +40,7 @@ pub fn auto_renew(cluster: &Cluster, templates: &Templates, host: &Host) -> Resu
     Ok(Step::new(id, "Install the timer for certificate renewal", parts))
 }
 
-/// Neither timer nor script is there.
+/// Removes the timer and its script.
 pub fn no_timer() -> Vec<Part> {
     let stopped = Part::Unit(Unit {
         name: UNIT.into(),

@@ -9,7 +9,7 @@ use crate::host::Step;
 use crate::host::part::Part;
 use crate::install::{Inputs, InstallError, config};
 
-/// The binaries and the kubelet's unit, enabled; kubeadm starts it once it has a configuration.
+/// Installs the binaries and enables the kubelet's unit; kubeadm starts it once it is configured.
 pub fn install(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     let kubelet = inputs.component("kubelet", host)?;
     let mut parts = vec![
@@ -34,7 +34,7 @@ pub fn install(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     Ok(Step::new("kubernetes/binaries", format!("Install Kubernetes {}", kubelet.version), parts))
 }
 
-/// Changes with everything that a running kubelet has read from kk.
+/// Returns a value that changes whenever anything from kk that a running kubelet has loaded changes.
 pub fn kubelet_version(inputs: &Inputs, host: &Host) -> Result<String, InstallError> {
     let text = format!(
         "{}{}{}",

@@ -1,27 +1,27 @@
-//! Checks of kubeadm that end it on hosts where Kubernetes runs well.
+//! kubeadm preflight checks that fail on hosts where Kubernetes runs fine.
 
 use crate::cluster::{Cluster, Host};
 use crate::install::{HostFindings, Inputs};
 use crate::version;
 
-/// The check of kernel, control groups and their features.
+/// The check of the kernel, cgroups and their features.
 pub const SYSTEM: &str = "SystemVerification";
-/// Before an upgrade kubeadm ends over each plugin of CoreDNS that it does not know. It leaves them as they are, and so does CoreDNS.
+/// Before an upgrade, kubeadm fails on any CoreDNS plugin that it does not know. Both kubeadm and CoreDNS leave such plugins unchanged.
 const COREDNS: &str = "CoreDNSUnsupportedPlugins";
-/// The kernel of Red Hat 8 and its kin, on which Kubernetes runs well. kubeadm of 1.32 and 1.33 takes none before 4.19.
+/// The kernel of Red Hat 8 and its derivatives, where Kubernetes runs fine. kubeadm 1.32 and 1.33 reject kernels before 4.19.
 const RED_HAT_8: (u32, u32) = (4, 18);
 
-/// What kubeadm says to a host's system.
+/// kubeadm's verdict on a host's system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SystemVerdict {
     Accepted,
-    /// It refuses the host, and kk passes its check over.
+    /// kubeadm rejects the host, and kk skips the check.
     PassedOver,
-    /// It refuses the host, and Kubernetes may not run there.
+    /// kubeadm rejects the host, and Kubernetes may not run there.
     Refused,
 }
 
-/// Of the kernel: from 1.34 on, kubeadm only warns of an old one.
+/// Returns the verdict on the kernel. Since 1.34, kubeadm only warns about an old one.
 pub fn of_kernel(version: &str, kernel: Option<(u32, u32)>) -> SystemVerdict {
     let refuses = !version::is_before(version, "1.32") && version::is_before(version, "1.34");
     match kernel.filter(|kernel| refuses && *kernel < (4, 19)) {
@@ -31,7 +31,7 @@ pub fn of_kernel(version: &str, kernel: Option<(u32, u32)>) -> SystemVerdict {
     }
 }
 
-/// Of control groups of version 1: from 1.35 on, kubeadm refuses them whatever the kubelet is told.
+/// Returns the verdict on cgroup v1. Since 1.35, kubeadm rejects it regardless of the kubelet's configuration.
 fn of_cgroups(cluster: &Cluster, found: &HostFindings) -> SystemVerdict {
     let kubernetes = &cluster.spec.kubernetes;
     let accepted = kubernetes.kubelet_configuration.get("failCgroupV1").and_then(serde_json::Value::as_bool);
@@ -41,12 +41,12 @@ fn of_cgroups(cluster: &Cluster, found: &HostFindings) -> SystemVerdict {
     }
 }
 
-/// The checks that kubeadm passes over when it makes a host a node.
+/// Returns the checks that kubeadm ignores when it makes a host a node.
 pub fn ignored(inputs: &Inputs, host: &Host) -> Vec<String> {
     with(inputs, system(inputs, host))
 }
 
-/// The checks that kubeadm is to ignore when it upgrades the cluster.
+/// Returns the checks that kubeadm ignores when it upgrades the cluster.
 pub fn ignored_in_upgrade(inputs: &Inputs, host: &Host) -> Vec<String> {
     with(inputs, system(inputs, host).into_iter().chain([COREDNS]))
 }
@@ -58,7 +58,7 @@ fn system(inputs: &Inputs, host: &Host) -> Option<&'static str> {
     verdicts.contains(&SystemVerdict::PassedOver).then_some(SYSTEM)
 }
 
-/// What the cluster file names, and these. kubeadm takes no other name beside `all`.
+/// Returns the checks from the cluster file plus `more`. kubeadm accepts no other name together with `all`.
 fn with(inputs: &Inputs, more: impl IntoIterator<Item = &'static str>) -> Vec<String> {
     let mut names = inputs.cluster.spec.kubernetes.ignore_preflight_errors.clone();
     for name in more {

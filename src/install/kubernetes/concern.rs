@@ -1,4 +1,4 @@
-//! What Kubernetes itself says about its hosts.
+//! The concern of Kubernetes itself: what it needs on its hosts.
 
 use super::{api_server_url, bind_port, everywhere, proxy_mode};
 use crate::cluster::{Cluster, Distribution, Host, ProxyMode, Role};
@@ -15,7 +15,7 @@ use crate::yaml::YamlPath;
 
 /// The kubelet's own files, and volumes of pods.
 const KUBELET_DATA: &str = "/var/lib/kubelet";
-/// What grows while a node starts: logs, the kubelet's own files, pods' volumes.
+/// The disk space used while a node starts: logs, the kubelet's files, and pod volumes.
 const KUBELET_ROOM: u64 = 512 << 20;
 /// The first release whose kubeadm reads the configuration that kk writes (kubeadm's API v1beta4).
 pub const OLDEST: semver::Version = semver::Version::new(1, 31, 0);
@@ -52,14 +52,14 @@ pub const KUBERNETES: Concern = Concern {
             "/usr/local/bin/kubectl",
         ],
         chains: &["KUBE-"],
-        // Of kube-proxy's mode ipvs.
+        // Used by kube-proxy in ipvs mode.
         sets: &["KUBE-"],
         tables: &["ip kube-proxy", "ip6 kube-proxy"],
         links: &["kube-ipvs0"],
         ..Leftovers::NOTHING
     },
     certificates: &[
-        // API servers take up another one of these while they run.
+        // API servers reload these without a restart.
         CertificatePath::of(CertificateName::Apiserver, "/etc/kubernetes/pki/apiserver.crt", CertificateUser::Nobody),
         CertificatePath::of(
             CertificateName::ApiserverKubeletClient,
@@ -96,7 +96,7 @@ pub const KUBERNETES: Concern = Concern {
         // Only until the kubelet has a file of its own.
         CertificatePath::of(CertificateName::Kubelet, "/etc/kubernetes/kubelet.conf", CertificateUser::Nobody),
         CertificatePath::of(CertificateName::KubeletServing, KUBELET_SERVING, CertificateUser::Nobody),
-        // Signed by the cluster on the kubelet's request, which it repeats in time by itself.
+        // Signed by the cluster at the request of the kubelet, which renews it automatically.
         CertificatePath {
             path: KUBELET_SIGNED,
             name: "kubelet-serving",

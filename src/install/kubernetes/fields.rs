@@ -1,4 +1,4 @@
-//! What becomes of the settings of Kubernetes that change on a running cluster.
+//! How changes to Kubernetes settings are handled on a running cluster.
 
 use crate::install::fields::{AGAIN, ClusterField, MadeWith, elsewhere, fixed, followed};
 

@@ -13,11 +13,11 @@ use crate::install::certs::Keys;
 use crate::install::shell::patiently;
 use crate::install::{Inputs, InstallError, config};
 
-/// What kubeadm is told, on the control plane from which the cluster is worked on.
+/// The kubeadm configuration file, on the control plane from which the cluster is managed.
 pub(super) const CONFIG: &str = "/etc/kubernetes/kk/kubeadm.yaml";
 
-/// `kubeadm init`, with authorities that the operator keeps: a run that was interrupted is repeated with the same keys,
-/// over the same etcd. What kubeadm is told stands on the host until it has ended; from then on the cluster itself knows.
+/// Runs `kubeadm init` with the CAs stored by the operator, so that an interrupted run is repeated with the same keys and etcd. The kubeadm
+/// configuration stays on the host until kubeadm finishes; after that, the cluster stores it.
 pub fn initialise(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     let mut parts = keys(inputs);
     if !inputs.is_node(host) {
@@ -38,8 +38,8 @@ pub fn initialise(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     Ok(Step::new("kubernetes/init", "Initialise Kubernetes", parts).watching(Watch::Node))
 }
 
-/// kubeadm names the file of systemd-resolved in the settings of all kubelets, where that runs on the control plane. Other nodes may not
-/// have the file. Where the settings name none, kubeadm finds the right one on each node. `None` where the cluster file names one.
+/// If systemd-resolved runs on the control plane, kubeadm puts its resolver file into the configuration of all kubelets, but other nodes
+/// may lack that file. Without the setting, kubeadm detects the file on each node. `None` if the cluster file sets one.
 pub(super) fn own_name_servers(inputs: &Inputs) -> Option<Part> {
     let named = inputs.cluster.spec.kubernetes.kubelet_configuration.contains_key("resolvConf");
     let map = format!("{KUBECTL} -n kube-system get configmap kubelet-config -o yaml");
@@ -53,7 +53,7 @@ pub(super) fn own_name_servers(inputs: &Inputs) -> Option<Part> {
     })
 }
 
-/// Everything that kubeadm is told of a cluster, in the order in which it is written.
+/// Returns all kubeadm documents for a cluster, in the order in which they are written.
 pub(super) fn documents(inputs: &Inputs, host: &Host) -> Result<[Value; 4], InstallError> {
     let cluster = kubeadm::cluster(inputs)?;
     Ok([kubeadm::init(inputs, host), cluster, kubeadm::kubelet(inputs), kubeadm::kube_proxy(inputs.cluster, None)])
@@ -79,7 +79,7 @@ pub(super) fn keys(inputs: &Inputs) -> Vec<Part> {
     parts
 }
 
-/// What API servers show to etcd.
+/// Returns the files of the API servers' client certificate for etcd.
 pub fn etcd_client(keys: &Keys) -> Vec<Part> {
     let file = "/etc/kubernetes/pki/apiserver-etcd-client";
     vec![
@@ -92,7 +92,7 @@ fn private(path: &str) -> Part {
     Part::Directory(Directory { path: path.into(), mode: 0o700, owner: "root".into() })
 }
 
-/// A kubeadm command that is done once: what an interrupted one left is cleaned first, and success is recorded last.
+/// Runs a kubeadm command once: cleans up after an interrupted attempt first, and records success last.
 pub(super) fn kubeadm_command(inputs: &Inputs, host: &Host, title: &str, command: &str) -> Result<Part, InstallError> {
     let version = binaries::kubelet_version(inputs, host)?;
     let part = Part::command(
@@ -110,7 +110,7 @@ pub(super) fn kubeadm_command(inputs: &Inputs, host: &Host, title: &str, command
 
 const TOKEN: &str = include_str!("token.sh");
 
-/// Lets hosts join for an hour. Planned only when a host has yet to join.
+/// Creates a join token that is valid for an hour. Planned only if a host has yet to join.
 pub fn token(inputs: &Inputs) -> Step {
     let token = inputs.bootstrap_token.expose_secret();
     let id = token.split('.').next().unwrap_or_default().to_owned();

@@ -1,4 +1,4 @@
-//! All hosts but the first.
+//! Joins all hosts except the first control plane.
 
 use secrecy::{ExposeSecret, SecretString};
 
@@ -11,8 +11,8 @@ use crate::install::{Inputs, InstallError, NodeState, config};
 
 const CONFIG: &str = "/etc/kubernetes/kk-join.yaml";
 
-/// kubeadm brings a worker the authority, early, and refuses one that is there already. It leaves out the directory of static pods, for
-/// which a kubelet then looks every second; a load balancer that arrives with the directory is seen up to 20 seconds later.
+/// kubeadm copies the CA to a worker early, and fails if it already exists. It does not create the static pod directory, which the kubelet
+/// then polls for every second; a load balancer that arrives with the directory is noticed up to 20 seconds later.
 const AS_WORKER: &str = "rm -f /etc/kubernetes/pki/ca.crt\nmkdir -p -m 755 /etc/kubernetes/manifests\n";
 
 /// `kubeadm join`, as a control plane or as a worker.
@@ -37,7 +37,7 @@ pub fn join(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     Ok(Step::new("kubernetes/join", "Join the cluster", parts).watching(Watch::Node))
 }
 
-/// Removes the nodes that hosts became halfway in an earlier run, so that they may join again under their names.
+/// Deletes the Node objects of hosts that joined only partly in an earlier run, so that they can rejoin under the same names.
 pub fn forget_half_joined(inputs: &Inputs) -> Option<Step> {
     let first = inputs.first_control_plane().ok()?;
     let parts: Vec<Part> = inputs
@@ -50,7 +50,7 @@ pub fn forget_half_joined(inputs: &Inputs) -> Option<Step> {
             let name = quote(&host.name);
             Part::command(
                 format!("Remove the half-joined node {}", host.name),
-                // A question that fails is no node that is gone.
+                // A failed query does not mean that the node is gone.
                 format!("node=$({KUBECTL} get node {name} --ignore-not-found -o name) && [ -z \"$node\" ]"),
                 format!("{KUBECTL} delete node {name} --ignore-not-found"),
             )

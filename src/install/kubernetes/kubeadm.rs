@@ -22,7 +22,7 @@ pub fn init(inputs: &Inputs, host: &Host) -> Value {
     })
 }
 
-/// JoinConfiguration of any other host. Holds the token, so it is a secret.
+/// JoinConfiguration of any other host. Contains the token, so it is a secret.
 pub fn join(inputs: &Inputs, host: &Host, first: &Host, token: &str) -> Value {
     let mut document = json!({
         "apiVersion": API,
@@ -44,7 +44,7 @@ pub fn join(inputs: &Inputs, host: &Host, first: &Host, token: &str) -> Value {
     document
 }
 
-/// The API servers' own port. Only an endpoint that stands elsewhere can have another one.
+/// Returns the API servers' own port. Only an external endpoint can use a different one.
 pub fn bind_port(cluster: &Cluster) -> u16 {
     let endpoint = &cluster.spec.control_plane_endpoint;
     let elsewhere = !endpoint.address.is_empty() && !endpoint.internal_loadbalancer.is_virtual();
@@ -65,19 +65,19 @@ fn node_registration(inputs: &Inputs, host: &Host) -> Value {
     registration
 }
 
-/// Flags of the kubelet on this host, as kubeadm takes them.
+/// Returns the kubelet flags for this host, in kubeadm's format.
 pub(super) fn kubelet_args(cluster: &Cluster, host: &Host) -> Value {
     config::extra_args(&cluster.spec.kubernetes.kubelet_args, &[("node-ip", node_ip(cluster, host))])
 }
 
-/// The addresses by which a node is known, with a comma between those of a dual-stack cluster.
+/// Returns the node's IP addresses, comma-separated in a dual-stack cluster.
 pub fn node_ip(cluster: &Cluster, host: &Host) -> String {
     let ipv6 = host.internal_ipv6().filter(|_| cluster.spec.network.is_dual_stack());
     std::iter::once(host.internal_ipv4()).chain(ipv6).collect::<Vec<_>>().join(",")
 }
 
-/// How long the prefix of each node's range is. The controller manager takes 16 bits at most between the range of all pods and that of a
-/// node.
+/// Returns the prefix length of each node's pod range. The controller manager allows at most 16 bits between the cluster's pod range and a
+/// node's.
 fn node_masks(cluster: &Cluster) -> Vec<(&'static str, String)> {
     let mask = cluster.spec.kubernetes.node_cidr_mask_size.to_string();
     let ipv6 = cluster.spec.network.pods().1.and_then(|range| range.parse::<ipnet::Ipv6Net>().ok());
@@ -96,13 +96,13 @@ pub fn dns_domain(cluster: &Cluster) -> &str {
     kubernetes.dns_domain.as_deref().unwrap_or("cluster.local")
 }
 
-/// An API server ends open watches two seconds after the last other request. Without this flag it waits for them, answers nobody in
-/// the meantime, and is killed by the kubelet after 30 seconds (`RunWithContext` of k8s.io/apiserver).
+/// With this flag, an API server closes open watches two seconds after the last other request. Without it, the server waits for them,
+/// serves no requests, and is killed by the kubelet after 30 seconds (`RunWithContext` of k8s.io/apiserver).
 const PROMPT_STOP: (&str, &str) = ("shutdown-send-retry-after", "true");
 
-/// cri-dockerd tells the kubelet an address for `kubectl exec` that has no scheme. The kubelet takes it for HTTPS when the request is a
-/// WebSocket, and fails (Mirantis/cri-dockerd, issue 569). With this gate, API servers send kubelets WebSockets, from Kubernetes 1.36 on.
-/// From 1.38 on it cannot be turned off (KEP 4006), and an API server ends that is told so.
+/// cri-dockerd gives the kubelet a URL without a scheme for `kubectl exec`. For WebSocket requests, the kubelet assumes HTTPS and fails
+/// (Mirantis/cri-dockerd, issue 569). Since Kubernetes 1.36, this feature gate makes API servers use WebSockets to kubelets. From 1.38 it
+/// cannot be disabled (KEP 4006), and an API server exits if it is.
 const WEBSOCKETS: &str = "ExtendWebSocketsToKubelet";
 
 fn api_server_gates(kubernetes: &Kubernetes) -> BTreeMap<String, bool> {
@@ -162,7 +162,7 @@ pub fn cluster(inputs: &Inputs) -> Result<Value, InstallError> {
         "controllerManager": { "extraArgs": config::extra_args(&kubernetes.controller_manager_args, &manager) },
         "scheduler": { "extraArgs": config::extra_args(&kubernetes.scheduler_args, &gates) },
     });
-    // An etcd of the site's without TLS: kubeadm takes no certificates for it.
+    // For an external etcd without TLS, kubeadm accepts no certificates.
     if etcd::endpoints(inputs.cluster).iter().any(|endpoint| endpoint.starts_with("http://")) {
         configuration["etcd"]["external"] = json!({ "endpoints": etcd::endpoints(inputs.cluster) });
     }
@@ -172,7 +172,7 @@ pub fn cluster(inputs: &Inputs) -> Result<Value, InstallError> {
     Ok(configuration)
 }
 
-/// All names and addresses by which somebody may reach an API server.
+/// Returns all names and addresses by which clients may reach an API server.
 pub(super) fn names(cluster: &Cluster) -> Vec<String> {
     let endpoint = &cluster.spec.control_plane_endpoint;
     let mut names = vec!["localhost".to_owned(), "127.0.0.1".to_owned(), endpoint.domain.clone()];
@@ -187,11 +187,11 @@ pub(super) fn names(cluster: &Cluster) -> Vec<String> {
     names
 }
 
-/// What kubelets keep for their host, by key of the KubeletConfiguration.
+/// The resources that kubelets reserve for their host, by KubeletConfiguration key.
 ///
-/// `systemReserved`: the memory of kubelet, containerd, etcd and sshd, which pods cannot take from them. `evictionHard`: the kubelet's own
-/// limits, which it forgets as soon as one is named, and one for process numbers, which it lacks. All nodes have the same
-/// settings, so the amounts suit the smallest.
+/// `systemReserved`: memory for kubelet, containerd, etcd and sshd, which pods cannot take. `evictionHard`: the kubelet's default
+/// thresholds, which it drops as soon as one is set, plus one for PIDs, which has no default. All nodes share these settings, so the
+/// amounts suit the smallest.
 pub const KEPT: [(&str, &[(&str, &str)]); 2] = [
     ("systemReserved", &[("memory", "250Mi")]),
     (
@@ -207,7 +207,7 @@ pub const KEPT: [(&str, &[(&str, &str)]); 2] = [
     ),
 ];
 
-/// KubeletConfiguration, the user's laid over.
+/// KubeletConfiguration, with the user's settings on top.
 pub fn kubelet(inputs: &Inputs) -> Value {
     let kubernetes = &inputs.cluster.spec.kubernetes;
     let mut base = json!({
@@ -219,14 +219,14 @@ pub fn kubelet(inputs: &Inputs) -> Value {
         "rotateCertificates": true,
         "featureGates": kubernetes.feature_gates,
     });
-    // Limits mean something together: whoever names one names all.
+    // The limits only make sense together, so a user who sets one replaces all of them.
     for (key, kept) in KEPT.iter().filter(|(key, _)| !kubernetes.kubelet_configuration.contains_key(*key)) {
         base[*key] = kept.iter().map(|(name, amount)| ((*name).to_owned(), Value::from(*amount))).collect();
     }
     over(base, &kubernetes.kubelet_configuration)
 }
 
-/// How kube-proxy leads packets to Services: what it is told itself counts.
+/// Returns the proxy mode; kube-proxy's own configuration takes precedence.
 pub fn proxy_mode(cluster: &Cluster) -> &str {
     let kubernetes = &cluster.spec.kubernetes;
     let told = kubernetes.kube_proxy_configuration.get("mode").and_then(Value::as_str);
@@ -286,7 +286,7 @@ mod tests {
         kubernetes.container_manager = ContainerManager::Docker;
         let off = [("feature-gates", "ExtendWebSocketsToKubelet=false".to_owned())];
         assert_eq!(gates_flag(&api_server_gates(&kubernetes)), off);
-        // An API server does not start with a gate that it does not know, or that cannot be off.
+        // An API server refuses to start with an unknown feature gate, or one that cannot be disabled.
         for version in ["v1.35.4", "v1.38.0"] {
             kubernetes.version = version.into();
             assert_eq!(gates_flag(&api_server_gates(&kubernetes)), [], "{version}");

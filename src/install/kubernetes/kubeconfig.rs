@@ -9,10 +9,10 @@ use crate::cluster::{Cluster, Host, LoadBalancer, Role};
 use crate::install::certs::Pair;
 use crate::install::{InstallError, config};
 
-/// A kubeconfig with one context for the endpoint, current, and one for each control plane by itself.
+/// Returns a kubeconfig with a current context for the endpoint and one context per control plane.
 ///
-/// Addresses are the ones that the operator's machine reaches hosts by; certificates are checked against the
-/// endpoint's name, which every API server's certificate holds.
+/// It uses the addresses by which the operator's machine reaches the hosts. Certificates are verified against the endpoint's name, which is
+/// in every API server's certificate.
 pub fn kubeconfig(cluster: &Cluster, authority: &Pair, operator: &Pair) -> Result<SecretString, InstallError> {
     let name = cluster.name.as_str();
     let endpoint = &cluster.spec.control_plane_endpoint;

@@ -34,7 +34,7 @@ pub use kubeadm::{KEPT, bind_port, dns_domain, node_ip, proxy_mode};
 pub use kubeconfig::kubeconfig;
 pub use moved::{former_address, moved};
 
-/// Written on a host when kubeadm has ended well there.
+/// Written on a host once kubeadm has succeeded there.
 pub const JOINED: &str = "/var/lib/kk/kubernetes/joined";
 
 /// The kubeconfig of the cluster's administrator, on a control plane.
@@ -42,16 +42,16 @@ pub const ADMIN_CONF: &str = "/etc/kubernetes/admin.conf";
 
 /// kubectl as the cluster's administrator, on a control plane.
 ///
-/// What it keeps about the API goes with kk's other records, and not into the home of root.
+/// Its API cache is stored with kk's other state instead of in root's home directory.
 pub const KUBECTL: &str =
     "kubectl --kubeconfig /etc/kubernetes/admin.conf --cache-dir /var/lib/kk/kubectl --request-timeout 20s";
 
-/// Where a control plane's own API server is asked, whichever one the endpoint leads to.
+/// Returns the URL of a control plane's own API server, bypassing the endpoint.
 pub fn api_server_url(cluster: &Cluster, host: &Host) -> String {
     format!("https://{}:{}", host.internal_ipv4(), kubeadm::bind_port(cluster))
 }
 
-/// An address of a range of Services, by its number in the range: the API has the first, DNS the tenth, as kubeadm has it.
+/// Returns the nth address of a Service range. As in kubeadm, the API has the first and DNS the tenth.
 pub fn service_address(range: IpNet, number: u32) -> Option<String> {
     match range {
         IpNet::V4(range) => Some(std::net::Ipv4Addr::from(u32::from(range.network()).checked_add(number)?).to_string()),
@@ -61,7 +61,7 @@ pub fn service_address(range: IpNet, number: u32) -> Option<String> {
     }
 }
 
-/// The API answers on a control plane.
+/// Waits until the API responds on a control plane.
 pub fn answers() -> Step {
     let answers = Part::wait(
         "Wait until the API server answers",
@@ -71,7 +71,7 @@ pub fn answers() -> Step {
     Step::new("kubernetes/api", "Wait for the API", vec![answers])
 }
 
-/// Takes back what an interrupted kubeadm left, so that it can run again. Keys stay; etcd is not touched.
+/// Cleans up after an interrupted kubeadm, so that it can run again. Keeps the keys and does not touch etcd.
 const CLEAN: &str = "\
 rm -f /var/lib/kk/kubernetes/joined /var/lib/kk/kubernetes/upgraded /var/lib/kk/kubernetes/uploaded
 systemctl stop kubelet 2>/dev/null || :

@@ -1,4 +1,4 @@
-//! Nodes whose hosts have other addresses than kubeadm has written there.
+//! Nodes whose host addresses differ from those that kubeadm configured.
 
 use std::time::Duration;
 
@@ -9,7 +9,7 @@ use crate::host::facts::Facts;
 use crate::host::part::Part;
 use crate::install::{Inputs, InstallError, endpoint, etcd, shell};
 
-/// The address at which Kubernetes knows a node, where that is another one than the cluster file has.
+/// Returns the node's address in Kubernetes if it differs from the one in the cluster file.
 pub fn former_address(host: &Host, facts: &Facts) -> Option<String> {
     let on_host =
         running_settings::OnHost { kubelet: facts.kubelet_settings.clone(), ..running_settings::OnHost::default() };
@@ -18,7 +18,7 @@ pub fn former_address(host: &Host, facts: &Facts) -> Option<String> {
     (!first.is_empty() && first != host.internal_ipv4()).then_some(first)
 }
 
-/// kubelet, API server and kubeconfigs of the node have the addresses of the cluster file, without an API that answers.
+/// Updates the node's kubelet, API server and kubeconfigs to the addresses in the cluster file. Needs no working API.
 pub fn moved(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     let cluster = inputs.cluster;
     let script = |call: &str| {
@@ -39,8 +39,8 @@ pub fn moved(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
         script("kk_has_addresses"),
         script("kk_give_addresses"),
     );
-    // Until a kubelet has asked the API for its node, it does not replace a static pod. Where it asks through the load balancer, that
-    // pod must be right when the kubelet starts.
+    // A kubelet does not replace a static pod until it has fetched its Node from the API. If it goes through the load balancer, that pod
+    // must already be correct when the kubelet starts.
     parts.extend(endpoint::files(inputs, host)?);
     parts.push(files.within(Duration::from_secs(600)).settling(Duration::from_secs(120)));
     Ok(Step::new("kubernetes/moved", "Give Kubernetes the host's new addresses", parts))

@@ -1,4 +1,4 @@
-//! Pods that a kubelet runs out of files of its own: API servers, and load balancers before them.
+//! Static pods: API servers and their load balancers.
 
 use std::time::Duration;
 
@@ -7,10 +7,10 @@ use crate::cluster::Host;
 use crate::host::part::Part;
 use crate::install::{endpoint, shell};
 
-/// Kubelets run what stands in their files; asked from a control plane.
+/// Waits until the kubelets run the pods in their current manifests; checked from a control plane.
 ///
-/// A kubelet of another release may read other pods out of the same files. It starts them again then, some seconds after it has itself become
-/// ready, and its node is without its load balancer or its API server meanwhile.
+/// A new kubelet version may derive different pods from the same manifests. It then restarts them a few seconds after becoming Ready,
+/// leaving its node briefly without its load balancer or API server.
 pub(super) fn run_as_read(hosts: &[&Host], patience: Duration) -> Part {
     let names: Vec<&str> = hosts.iter().map(|host| host.name.as_str()).collect();
     Part::wait("Wait until kubelets run the pods of their own files", script(&names, KUBECTL), patience)
@@ -31,7 +31,7 @@ mod tests {
 
     use super::*;
 
-    /// Whether node4 runs its pods as it has read them: what its kubelet has read, and what the API knows.
+    /// Whether node4 runs its current static pods, given what its kubelet has read and what the API reports.
     fn run(read: &str, known: &str) -> bool {
         let kubectl =
             "answer() { case $* in *proxy/pods*) printf '%s' \"$READ\" ;; *) printf '%s\\n' \"$KNOWN\" ;; esac; }\n";

@@ -1,7 +1,7 @@
-//! Bringing hosts that are nodes to another release: kubeadm's own upgrade first, the kubelet last.
+//! Upgrades nodes to another Kubernetes version: kubeadm's upgrade first, the kubelet last.
 //!
-//! What kubeadm has done on a host is recorded there with the release, since nothing else tells a whole upgrade from one
-//! that was cut off. A host without the record was made a node by the release that its files name.
+//! Each host records the version for which kubeadm completed, because nothing else distinguishes a complete upgrade from an interrupted
+//! one. A host without that record joined with the version in its files.
 
 use std::time::Duration;
 
@@ -20,14 +20,14 @@ use crate::install::{Inputs, InstallError, config, etcd, shell};
 const MANIFESTS: &str = "/etc/kubernetes/manifests";
 /// Static pods of a control plane.
 const PODS: [&str; 3] = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"];
-/// How long an API server, a node or a pod may take to be there.
+/// The timeout for an API server, node or pod to become ready.
 const PATIENCE: Duration = Duration::from_secs(300);
-/// What is recorded in place of a release while it is being brought about.
+/// Recorded instead of the version while an upgrade is in progress.
 const BEGUN: &str = "begun";
 /// kubeadm waits five minutes for each of three pods.
 const SLOWEST: Duration = Duration::from_secs(1200);
 
-/// The first control plane: kubeadm's record of the cluster is that of the new release, and so are its static pods.
+/// Upgrades the first control plane: kubeadm's stored cluster configuration and the host's static pods.
 pub fn first_control_plane(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     let version = release(inputs);
     let documents = documents(inputs, host)?;
@@ -38,7 +38,7 @@ pub fn first_control_plane(inputs: &Inputs, host: &Host) -> Result<Step, Install
     );
     let recorded = asked(
         "Update kubeadm's configuration of the cluster",
-        // The record is asked in any case: a snapshot of etcd that was put back brings an older one.
+        // Always check the stored configuration: restoring an etcd snapshot brings back an older one.
         format!("{of_release}\n{} || [ ! -e {} ]", reached("uploaded", &digest), mark("uploaded")),
         format!(
             "{}\n{of_release} || {{ {}; }}\nkubeadm init phase upload-config all --config {CONFIG} >/dev/null\n{}",
@@ -59,8 +59,8 @@ pub fn first_control_plane(inputs: &Inputs, host: &Host) -> Result<Step, Install
     Ok(Step::new("upgrade/control-plane", format!("Upgrade the control plane to {version}"), parts))
 }
 
-/// Any other node: kubeadm brings its static pods and the kubelet's configuration up to date. The kubelet itself is as
-/// before, and reads neither until it is started again.
+/// Upgrades any other node's static pods and kubelet configuration with kubeadm. The kubelet itself is unchanged, and reads neither until
+/// it restarts.
 pub fn node(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     let version = release(inputs);
     let mut parts =
@@ -72,7 +72,7 @@ pub fn node(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     Ok(Step::new("upgrade/control-plane", format!("Upgrade the control plane to {version}"), parts))
 }
 
-/// kubelet and kubectl of the release, and the kubelet started with them.
+/// Installs the new kubelet and kubectl, and restarts the kubelet.
 pub fn kubelet(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     let mut parts = vec![
         Part::binary("/usr/local/bin/kubectl", inputs.source("kubectl", host)?),
@@ -89,8 +89,8 @@ pub fn kubelet(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     Ok(Step::new("upgrade/kubelet", format!("Upgrade the kubelet to {}", release(inputs)), parts))
 }
 
-/// Kubernetes 1.35 does not know the flag any more, and a kubelet ends at once where it is given one that it does not know.
-/// kubeadm takes it away on the way to 1.35 alone, in the last of its phases.
+/// Kubernetes 1.35 removed this flag, and a kubelet exits immediately on an unknown flag. kubeadm removes it only in the upgrade to 1.35,
+/// in its last phase.
 fn without_flags_that_are_gone() -> Part {
     let (file, flag) = ("/var/lib/kubelet/kubeadm-flags.env", "--pod-infra-container-image");
     Part::command(
@@ -100,7 +100,7 @@ fn without_flags_that_are_gone() -> Part {
     )
 }
 
-/// What a kubelet of another minor would start beside what runs.
+/// Stops the static pods, which a kubelet of another minor version would start a second time.
 fn end_static_pods(version: &str) -> Part {
     let minor = version.trim_start_matches('v').split('.').take(2).collect::<Vec<_>>().join(".");
     let before = shell::values(&[("minor", &minor)]) + &running_pods();
@@ -108,14 +108,14 @@ fn end_static_pods(version: &str) -> Part {
     Part::command("End static pods before the new kubelet starts", script("kk_has_minor"), script("kk_end_static_pods"))
 }
 
-/// The control plane serves under its new kubelet, before the next one is touched.
+/// Waits until the control plane is serving under its new kubelet, before the next one is upgraded.
 pub fn settled(inputs: &Inputs, host: &Host) -> Step {
     let mut parts = vec![run_as_read(&[host], PATIENCE), pods_serve(inputs, host)];
     parts.extend(api_serves(inputs, host));
     Step::new("upgrade/settled", format!("Wait for the control plane on {}", host.name), parts)
 }
 
-/// The load balancers of these nodes run under their new kubelets; asked from a control plane.
+/// Waits until the load balancers of these nodes run under their new kubelets; checked from a control plane.
 pub fn balancers_settled(hosts: &[&Host]) -> Step {
     Step::new(
         "upgrade/settled",
@@ -124,7 +124,7 @@ pub fn balancers_settled(hosts: &[&Host]) -> Step {
     )
 }
 
-/// CoreDNS and kube-proxy, from any control plane once all are of the release: before, kubeadm leaves them as they are.
+/// Upgrades CoreDNS and kube-proxy from any control plane. kubeadm skips them until all control planes are upgraded.
 pub fn addons(inputs: &Inputs) -> Result<Step, InstallError> {
     let version = release(inputs);
     let runs = |what: &str, image: &str| {
@@ -157,11 +157,10 @@ pub fn addons(inputs: &Inputs) -> Result<Step, InstallError> {
     Ok(Step::new("upgrade/addons", "Upgrade CoreDNS and kube-proxy", parts))
 }
 
-/// kubeadm's upgrade of this host, done once for a release.
+/// Runs kubeadm's upgrade of this host, once per version.
 ///
-/// That it has begun is recorded too: its static pods may be of the release long before all else is. And what is recorded
-/// counts on a control plane only with the static pods: kubeadm ends well, without doing anything, where the cluster's record
-/// is of the release that they are of already.
+/// The start is recorded too, because the static pods may be upgraded long before everything else. On a control plane, the record counts
+/// only together with the static pods: kubeadm succeeds without doing anything if the cluster's stored version already matches theirs.
 fn kubeadm(inputs: &Inputs, host: &Host, what: &str) -> Part {
     let version = release(inputs);
     let control_plane = inputs.cluster.has_role(&host.name, Role::ControlPlane);
@@ -187,7 +186,7 @@ fn kubeadm(inputs: &Inputs, host: &Host, what: &str) -> Part {
     Part::command(
         format!("Upgrade this host with kubeadm to {version}"),
         format!("if [ -e {} ]; then {done}; else {made_by}; fi", mark("upgraded")),
-        // etcd is no pod of kubeadm's here. The end of what kubeadm says is told where it fails.
+        // kubeadm does not manage etcd here. On failure, the end of kubeadm's output is shown.
         format!(
             "{functions}{}\n{run}kubeadm upgrade {what} --certificate-renewal=true --etcd-upgrade=false{ignore}{log} || {{ tail -n 30 /run/kk/kubeadm.log >&2; exit 1; }}\n{}",
             reach("upgraded", BEGUN),
@@ -197,25 +196,25 @@ fn kubeadm(inputs: &Inputs, host: &Host, what: &str) -> Part {
     .within(SLOWEST)
 }
 
-/// Functions of the shell that upgrade the static pods of a control plane at the same time.
+/// Returns shell functions that upgrade the static pods of a control plane in parallel.
 fn side_by_side(version: &str) -> String {
     let values = [("version", version), ("manifests", MANIFESTS), ("scratch", "/etc/kubernetes/tmp")];
     format!("{}{}{}", shell::values(&values), running_pods(), include_str!("side_by_side.sh"))
 }
 
-/// A function of the shell that prints the containers of a control plane's static pods that run.
+/// Returns a shell function that prints the running containers of a control plane's static pods.
 fn running_pods() -> String {
     let containers = "crictl ps -q --state running --label io.kubernetes.pod.namespace=kube-system";
     format!("kk_running() {{ {containers} --name '^({})$'; }}\n", PODS.join("|"))
 }
 
-/// The manifests of the static pods name this release.
+/// Returns a check that the static pod manifests use this version.
 fn manifests_name(version: &str) -> String {
     format!("for each in {}; do grep -q \"/$each:{version}$\" {MANIFESTS}/$each.yaml || exit 1; done", PODS.join(" "))
 }
 
-/// The host's own API server is of the release and ready, and etcd is whole. A new kubelet starts all static pods once more, so the others are
-/// waited for after that.
+/// Waits until the host's API server runs the new version and is ready, and etcd is healthy. A new kubelet restarts all static pods, so the
+/// other pods are awaited after that.
 fn api_serves(inputs: &Inputs, host: &Host) -> Vec<Part> {
     let version = release(inputs);
     let own = format!("{KUBECTL} --server {}", api_server_url(inputs.cluster, host));
@@ -230,7 +229,7 @@ fn api_serves(inputs: &Inputs, host: &Host) -> Vec<Part> {
     [ready].into_iter().chain(etcd).collect()
 }
 
-/// The static pods of a control plane are of the release and ready.
+/// Waits until the static pods of a control plane run the new version and are ready.
 fn pods_serve(inputs: &Inputs, host: &Host) -> Part {
     let version = release(inputs);
     let pods: Vec<String> = PODS.iter().map(|pod| format!("{pod}-{}", host.name)).collect();
@@ -247,7 +246,7 @@ fn pods_serve(inputs: &Inputs, host: &Host) -> Part {
     )
 }
 
-/// The release that the cluster is on its way to.
+/// Returns the target version of the upgrade.
 fn release<'a>(inputs: &'a Inputs) -> &'a str {
     &inputs.cluster.spec.kubernetes.version
 }
@@ -260,13 +259,13 @@ fn reached(name: &str, what: &str) -> String {
     format!("[ \"$(cat {} 2>/dev/null)\" = {what} ]", mark(name))
 }
 
-/// Renamed into its place: a record that was cut off would name nothing.
+/// Writes the record by rename, because a truncated record would contain no version.
 fn reach(name: &str, what: &str) -> String {
     let mark = mark(name);
     format!("mkdir -p /var/lib/kk/kubernetes\nprintf '%s\\n' {what} >{mark}.new\nmv -fT {mark}.new {mark}")
 }
 
-/// A command whose outcome the API tells, which may be away for a moment.
+/// A command whose result is checked through the API, which may be briefly unavailable.
 fn asked(title: &str, check: String, apply: String) -> Part {
     Part::command(title, check, patiently(&apply)).settling(Duration::from_secs(60))
 }
@@ -281,7 +280,7 @@ mod tests {
 
     const OTHERS: [&str; 2] = ["kube-controller-manager", "kube-scheduler"];
 
-    /// What the manifests of the other two name after an upgrade in which kubeadm replaces the API server, and looks at them `then`.
+    /// Returns the versions in the other two manifests after an upgrade in which kubeadm replaces the API server and then runs `then`.
     fn upgraded(folder: &Path, then: &str) -> (bool, [String; 2]) {
         let (manifests, scratch) = (folder.join("manifests"), folder.join("tmp"));
         let new = scratch.join("kubeadm-upgraded-manifests1");
@@ -313,7 +312,7 @@ mod tests {
     #[test]
     fn static_pods_are_replaced_side_by_side() {
         let folder = tempfile::tempdir().unwrap();
-        // kubeadm finds them done.
+        // kubeadm finds them already upgraded.
         assert_eq!(upgraded(folder.path(), "true"), (true, ["v1.34.3".to_owned(), "v1.34.3".to_owned()]));
         let renewed = fs::read_to_string(folder.path().join("renewed")).unwrap();
         assert_eq!(renewed, "controller-manager.conf\nscheduler.conf\n");

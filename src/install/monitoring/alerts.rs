@@ -1,19 +1,19 @@
-//! Who gets which alerts: the configuration of Alertmanager, and of the relay that speaks to robots of messengers.
+//! Alert routing: the configuration of Alertmanager, and of the relay that posts to chat bots.
 
 use secrecy::{ExposeSecret, SecretString};
 use serde_json::{Value, json};
 
 use crate::cluster::{Language, MailTls, Receiver, ReceiverKind, Severity, Silence};
 
-/// Where Alertmanager finds the relay, in the namespace of both.
+/// The relay's URL for Alertmanager; both run in the same namespace.
 const RELAY: &str = "http://alert-relay:9095";
 
-/// Nobody: alerts are on the pages alone.
+/// The null receiver: its alerts appear only on the monitoring pages.
 const NONE: &str = "none";
 
-/// Alertmanager's configuration. A host that is down is told once, and not for all that ran on it.
+/// Returns Alertmanager's configuration. A host that is down causes one notification, not one for everything that ran on it.
 pub fn alertmanager(receivers: &[Receiver], silences: &[Silence]) -> Value {
-    // An alert ends at the first route that fits and does not continue.
+    // Routing stops at the first matching route without `continue`.
     let routes: Vec<Value> = silences.iter().map(silence).chain(receivers.iter().map(route)).collect();
     let mut all = vec![json!({ "name": NONE })];
     all.extend(receivers.iter().map(receiver));
@@ -35,7 +35,7 @@ pub fn alertmanager(receivers: &[Receiver], silences: &[Silence]) -> Value {
     })
 }
 
-/// What the relay is told: see [`crate::relay::RelayConfig`]. The robots' secrets are in it.
+/// Returns the relay's configuration, including the bots' secrets: see [`crate::relay::RelayConfig`].
 pub fn relay(receivers: &[Receiver], template: &str) -> Value {
     let robots = receivers.iter().filter(|receiver| is_robot(receiver.kind));
     let robots = robots.map(|robot| {
@@ -73,8 +73,8 @@ fn route(receiver: &Receiver) -> Value {
     matchers.extend(receiver.matchers.iter().cloned());
     let mut route = json!({ "receiver": receiver.name, "matchers": matchers, "continue": true });
     if receiver.severities == [Severity::Watchdog] {
-        // Who waits for a sign of life waits for minutes. Alertmanager looks every five minutes, and repeats what was sent longer ago than
-        // this: with the same five minutes it would pass over every second look.
+        // A heartbeat receiver times out within minutes. Alertmanager checks every five minutes and resends alerts older than this
+        // interval; at exactly five minutes, it would skip every second check.
         route["repeat_interval"] = "4m".into();
     }
     route
@@ -116,7 +116,7 @@ fn mail(receiver: &Receiver) -> Value {
         "html": "",
         "text": text,
     });
-    // What stays as Alertmanager has it is not written: the settings of sites that stand are as they were.
+    // Omit Alertmanager's defaults, so that the configuration of existing sites does not change.
     if receiver.tls == MailTls::None {
         mail["require_tls"] = false.into();
     }
@@ -160,7 +160,7 @@ mod tests {
         let watchdog = Receiver { severities: vec![Severity::Watchdog], ..robot("watchdog", ReceiverKind::Webhook) };
         let route = alertmanager(&[watchdog], &[])["route"].clone();
         let minutes = |value: &Value| value.as_str().unwrap().strip_suffix('m').unwrap().parse::<u32>().unwrap();
-        // With the same time, what was sent at one look is too young at the next.
+        // With equal intervals, an alert sent at one check is too recent to resend at the next.
         assert!(minutes(&route["routes"][0]["repeat_interval"]) < minutes(&route["group_interval"]));
     }
 

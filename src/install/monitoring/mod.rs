@@ -15,14 +15,14 @@ pub use values::{logging, monitoring};
 /// Port of node_exporter (Prometheus, "Default port allocations").
 pub const PORT: u16 = 9100;
 
-/// Its service, and the timer that gives it what it does not know; see [`super::exporter`].
+/// The exporter's service, and the timer that adds extra metrics; see [`super::exporter`].
 pub const EXPORTER: &str = "node-exporter.service";
 pub const TIMER: &str = "host-metrics.timer";
 
 /// Where the timer puts its metrics.
 pub const FOLDER: &str = "/var/lib/kk/metrics";
 
-/// All that is put on hosts.
+/// All files installed on hosts.
 pub const FILES: &[&str] = &[
     "/etc/systemd/system/node-exporter.service",
     "/etc/systemd/system/host-metrics.timer",
@@ -33,22 +33,22 @@ pub const FILES: &[&str] = &[
     FOLDER,
 ];
 
-/// Who may see the pages, and how these show themselves.
+/// The accounts and the certificate for the monitoring pages.
 #[derive(Clone, Debug)]
 pub struct MonitoringPages {
-    /// Sees all, and silences alerts.
+    /// Can view everything and silence alerts.
     pub admin: Account,
-    /// Sees all.
+    /// Can view everything.
     pub viewer: Account,
     pub pair: Pair,
-    /// The template of messages about alerts.
+    /// The template for alert messages.
     pub message: String,
 }
 
-/// Its name among the templates.
+/// The name of the alert message template.
 pub const MESSAGE: &str = "alerts.md";
 
-/// What becomes of its fields.
+/// The monitoring concern, with the change rules for its fields.
 pub const MONITORING: Concern =
     Concern { name: "monitoring", fields: FIELDS, templates: embedded!["alerts.md"], ..NOTHING };
 
@@ -71,12 +71,12 @@ const FIELDS: &[ClusterField] = &[
     followed("spec.logging.storageClass", "applies to a new volume"),
 ];
 
-/// Where browsers find the pages: on any node, so on the first control plane.
+/// Returns the URL of the monitoring pages. Every node serves them; this uses the first control plane.
 pub fn address(cluster: &Cluster) -> Option<String> {
     cluster.control_planes().first().map(|lead| address_at(cluster, lead))
 }
 
-/// The same on this node.
+/// Returns the URL of the monitoring pages on this node.
 pub fn address_at(cluster: &Cluster, node: &Host) -> String {
     format!("https://{}:{}", node.address, cluster.spec.monitoring.port)
 }
@@ -84,21 +84,21 @@ pub fn address_at(cluster: &Cluster, node: &Host) -> String {
 /// The addon whose web interface is behind the same address and login.
 pub const CONSOLE: &str = "headlamp";
 
-/// What is added to its address for Chinese. For browsers that ask for `zh-CN` it takes English by itself.
+/// The query that selects Chinese in the console, which falls back to English for browsers that request `zh-CN`.
 pub const CONSOLE_IN_CHINESE: &str = "?lng=zh";
 
-/// Where that is, if the cluster has it.
+/// Returns the console's URL, if the cluster has the console.
 pub fn console_address(cluster: &Cluster) -> Option<String> {
     address(cluster).filter(|_| has_console(cluster)).map(|address| format!("{address}/{CONSOLE}/"))
 }
 
-/// Whether the addon is the one that kk knows, and not a chart of that name.
+/// Whether the cluster has the console addon that kk knows, rather than another chart with the same name.
 pub fn has_console(cluster: &Cluster) -> bool {
     let is_known = |addon: &Addon| addon.name == CONSOLE && (addon.known || !addon.has_source());
     cluster.spec.monitoring.enabled && cluster.spec.addons.iter().any(is_known)
 }
 
-/// What monitoring wants of hosts; `None` where there is none.
+/// Returns the host concern of monitoring; `None` if monitoring is disabled.
 pub fn of(cluster: &Cluster) -> Option<&'static Concern> {
     cluster.spec.monitoring.enabled.then_some(&HOSTS)
 }
@@ -116,7 +116,7 @@ fn ports(cluster: &Cluster, host: &Host) -> Vec<Port> {
     ports
 }
 
-/// An exporter on every host, also where no pods run.
+/// An exporter on every host, including hosts that run no pods.
 pub const HOSTS: Concern = Concern {
     name: "monitoring/hosts",
     scope: ConcernHosts::Every,

@@ -1,4 +1,4 @@
-//! Values of the charts `monitoring` and `logging`, as the cluster file has them.
+//! Values for the charts `monitoring` and `logging`, derived from the cluster file.
 
 use secrecy::{ExposeSecret, SecretString};
 use serde_json::{Value, json};
@@ -11,10 +11,10 @@ use crate::install::kubernetes::dns_domain;
 use crate::install::registry::RegistryAddress;
 use crate::quantity::parse_quantity;
 
-/// What volumes may be filled with, in percent: a little is needed while old data is removed.
+/// The maximum fill level of volumes, in percent. Some free space is needed while old data is removed.
 const FILLED: u64 = 80;
 
-/// Of the chart `monitoring`. Without `pages` nobody can log in, which is enough to find its images.
+/// Returns the values for the chart `monitoring`. Without `pages`, no login works, but the values suffice to find its images.
 pub fn monitoring(cluster: &Cluster, pages: Option<&MonitoringPages>) -> SecretString {
     let monitoring = &cluster.spec.monitoring;
     let replicas = cluster.nodes().len().min(2);
@@ -63,7 +63,7 @@ pub fn monitoring(cluster: &Cluster, pages: Option<&MonitoringPages>) -> SecretS
     SecretString::from(values.to_string())
 }
 
-/// Of the chart `logging`.
+/// Returns the values for the chart `logging`.
 pub fn logging(cluster: &Cluster) -> SecretString {
     let logging = &cluster.spec.logging;
     let values = json!({
@@ -75,13 +75,13 @@ pub fn logging(cluster: &Cluster) -> SecretString {
     SecretString::from(values.to_string())
 }
 
-/// What runs on every node, or on every control plane.
+/// Returns the components that run on every node or on every control plane.
 fn components(cluster: &Cluster) -> Vec<&'static str> {
     let proxy = (!cluster.spec.kubernetes.disable_kube_proxy).then_some("kube-proxy");
     ["kube-controller-manager", "kube-scheduler"].into_iter().chain(proxy).collect()
 }
 
-/// Of what listens on 127.0.0.1 unless it is told otherwise, that which was told nothing.
+/// Returns the components that still listen on their default address, 127.0.0.1.
 pub fn loopback(cluster: &Cluster) -> Vec<&'static str> {
     let kubernetes = &cluster.spec.kubernetes;
     let told = |args: &[String]| args.iter().any(|arg| arg.starts_with("bind-address="));
@@ -96,7 +96,7 @@ pub fn loopback(cluster: &Cluster) -> Vec<&'static str> {
     .collect()
 }
 
-/// Whether the registry answers, on each of its hosts.
+/// Returns the probe that checks the registry on each of its hosts.
 fn probe(cluster: &Cluster) -> Option<Value> {
     let address = RegistryAddress::of(cluster)?;
     let server = |name: &str, at: &str| json!({ "name": name, "address": format!("{at}:{}", address.port) });
@@ -111,7 +111,7 @@ fn probe(cluster: &Cluster) -> Option<Value> {
     }))
 }
 
-/// So many percent of a volume, in Prometheus' units: `16383MB` for 80 of `20Gi`.
+/// Returns a percentage of a volume size in Prometheus units: `16383MB` for 80% of `20Gi`.
 fn part(size: &str, percent: u64) -> String {
     format!("{}MB", (parse_quantity(size).unwrap_or_default() / 100 * percent) >> 20)
 }
@@ -130,7 +130,7 @@ mod tests {
         let rules = include_str!("../../../manifests/charts/monitoring/prometheus.yaml");
         let start = "regex: \"apiserver_request_duration_seconds_bucket;";
         let bounds = rules.lines().find_map(|line| line.split_once(start)?.1.split_once('"')).unwrap().0;
-        // Prometheus compares whole values.
+        // Prometheus anchors regular expressions.
         let bounds = regex::Regex::new(&format!("^(?:{})$", bounds.replace("\\\\", "\\"))).unwrap();
         for bound in ["0.005", "1.5", "3", "3.0", "45", "45.0"] {
             assert!(bounds.is_match(bound), "{bound}");

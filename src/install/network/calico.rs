@@ -1,4 +1,4 @@
-//! Calico: routes and network policies of Linux, with IPIP or VXLAN between hosts where they are on several networks.
+//! Calico: Linux routing and network policies, with IPIP or VXLAN between hosts on different networks.
 
 use serde_json::{Value, json};
 
@@ -19,10 +19,10 @@ const CNI: &str = "quay.io/calico/cni";
 const CONTROLLERS: &str = "quay.io/calico/kube-controllers";
 const TYPHA: &str = "quay.io/calico/typha";
 
-/// Where calico-node tells the kubelet, on the loopback address, how it is (Felix, "HealthPort").
+/// The loopback port on which calico-node serves health checks to the kubelet (Felix, "HealthPort").
 const HEALTH_PORT: u16 = 9099;
 
-/// With more nodes than this, each calico-node would cost the API server too much: Typha stands between them.
+/// Above this many nodes, calico-node would put too much load on the API server, so Typha is placed in between.
 const NODES_WITHOUT_TYPHA: usize = 50;
 
 pub const CALICO: Concern = Concern {
@@ -70,7 +70,7 @@ pub const CALICO: Concern = Concern {
     leaves: Leftovers {
         paths: &["/run/calico", "/var/lib/calico", "/var/log/calico"],
         links: &["vxlan.calico", "vxlan-v6.calico"],
-        // Chains, and the comments of rules that lead to none.
+        // Chain names, and the comments of rules that jump to no chain.
         chains: &["cali-", "cali:"],
         // Felix, ipsets/ipset_defs.go: cali40…, cali60….
         sets: &["cali"],
@@ -83,13 +83,13 @@ pub const CALICO: Concern = Concern {
     ..NOTHING
 };
 
-/// The length of the prefix of the largest block that Calico takes. A node gets as many blocks as its pods need.
+/// The prefix length of the largest block that Calico accepts. A node gets as many blocks as its pods need.
 const LARGEST_BLOCK: u8 = 20;
 
 const NEVER: &str = "Never";
 const BIRD: &str = "bird";
 
-/// Why the pool of addresses keeps its settings, and how they are changed.
+/// Why the IP pool's settings are immutable, and how to change them anyway.
 const POOL: (&str, &str) = (
     "Calico keeps it in the IPPool default-ipv4-ippool, and pods use it",
     "change that object with kubectl, and then write the same value here",
@@ -121,17 +121,18 @@ const FIELDS: &[ClusterField] = &[
 
 const REPLACED: &str = "Calico pods are replaced one by one";
 
-/// The pool that Calico made at its first start; `None` where there is none.
+/// Returns the pool that Calico created at its first start, if any.
 fn made(live: &LiveCluster) -> Option<&Value> {
     live.calico.as_ref().filter(|pool| pool.get("cidr").is_some())
 }
 
-/// How the pool's packets go from host to host.
+/// Returns an encapsulation mode of the pool.
 fn pool(live: &LiveCluster, key: &str) -> Option<String> {
     Some(made(live)?[key].as_str().unwrap_or(NEVER).to_owned())
 }
 
-/// BGP carries routes wherever VXLAN does not: for IPIP, and for hosts of one network. It stays where routers of the site have routes from it.
+/// BGP distributes routes wherever VXLAN does not: for IPIP, and between hosts on one network. It stays enabled if the site's routers peer
+/// with Calico.
 fn backend(cluster: &Cluster, live: Option<&LiveCluster>) -> &'static str {
     let settings = &cluster.spec.network.calico;
     let has_peers = live.is_some_and(|live| live.bgp_peers);
@@ -160,7 +161,7 @@ fn refuses(cluster: &Cluster, found: &mut Refusals) {
     );
 }
 
-/// The kinds that Calico adds to the API, of every release that it installs: those that one does not know do no harm.
+/// Returns Calico's custom resource kinds, across all supported releases. Kinds that a release does not know are harmless.
 fn kinds() -> Vec<Value> {
     const CLUSTER: &[&str] = &[
         "BGPConfiguration bgpconfigurations",
@@ -188,7 +189,7 @@ fn kinds() -> Vec<Value> {
         "StagedKubernetesNetworkPolicy stagedkubernetesnetworkpolicies",
         "StagedNetworkPolicy stagednetworkpolicies",
     ];
-    // Of Kubernetes' network-policy-api. A group below k8s.io names where it was approved.
+    // From the Kubernetes network-policy-api. A group under k8s.io must state where it was approved.
     const POLICIES: &[(&str, &str, &str)] = &[
         ("AdminNetworkPolicy adminnetworkpolicies", "v1alpha1", "30"),
         ("BaselineAdminNetworkPolicy baselineadminnetworkpolicies", "v1alpha1", "30"),
@@ -210,13 +211,13 @@ fn kinds() -> Vec<Value> {
     own.chain(policies).collect()
 }
 
-/// Applies it from a control plane.
+/// Applies Calico from a control plane.
 fn apply(inputs: &Inputs) -> Result<Step, InstallError> {
     let part = applied("Apply Calico", &manifest(inputs)?, "-n kube-system daemonset/calico-node");
     Ok(Step::new("network/calico", "Apply the network plugin Calico", vec![part]))
 }
 
-/// All its objects.
+/// Returns the manifest with all Calico objects.
 fn manifest(inputs: &Inputs) -> Result<String, InstallError> {
     let cluster = inputs.cluster;
     let Calico { ipip_mode, vxlan_mode, typha, controller, .. } = &cluster.spec.network.calico;
@@ -234,11 +235,11 @@ fn manifest(inputs: &Inputs) -> Result<String, InstallError> {
         })
     });
     let detection = match settings.ip_auto_detection_method.as_str() {
-        // The address that the kubelet was given; a host inside a gap may have no default route.
+        // Use the kubelet's node IP, because a host in an air gap may have no default route.
         "" => "kubernetes-internal-ip",
         method => method,
     };
-    // One for every two hundred nodes, and three at least (Calico, "Typha"): one may be away.
+    // One replica per 200 nodes, and at least three (Calico, "Typha"), so that one may be down.
     let replicas = cluster.nodes().len().div_ceil(200).max(3).min(cluster.nodes().len());
     let typha = has_typha.then(|| {
         let replicas = typha.replicas.map_or(replicas, |count| count as usize);
@@ -333,7 +334,7 @@ mod tests {
             let controllers = &find("Deployment", "calico-kube-controllers")["spec"]["template"]["spec"];
             assert_eq!(controllers["nodeSelector"]["role"], "infra, \"net\"");
             let typha = find("Deployment", "calico-typha");
-            // Where each fitting node has one, a new one finds its port taken until an old one goes.
+            // If every eligible node runs a replica, a new one finds its port taken until an old one stops.
             assert_eq!(typha["spec"]["strategy"]["rollingUpdate"]["maxUnavailable"], 1);
             find("CustomResourceDefinition", "ippools.crd.projectcalico.org");
             let config = &find("ConfigMap", "calico-config")["data"]["cni_network_config"];

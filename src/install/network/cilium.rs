@@ -26,18 +26,18 @@ pub const CILIUM: Concern = Concern {
     ..NOTHING
 };
 
-/// Values of its chart that follow from the cluster file.
+/// Returns the chart values derived from the cluster file.
 pub fn values(cluster: &Cluster) -> SecretString {
     let (network, endpoint) = (&cluster.spec.network, &cluster.spec.control_plane_endpoint);
     let mut values = json!({
-        // Each node has its range from Kubernetes, as with every other plugin.
+        // Each node gets its pod range from Kubernetes, as with every other plugin.
         "ipam": { "mode": "kubernetes" },
         "ipv6": { "enabled": network.is_dual_stack() },
-        // Otherwise it puts the settings of other plugins out of use, Multus' among them.
+        // In exclusive mode, Cilium disables the configuration of other plugins, including Multus.
         "cni": { "exclusive": network.multus_cni.enabled != Some(true) },
     });
     if cluster.spec.kubernetes.disable_kube_proxy {
-        // Without kube-proxy it cannot find the API by its Service.
+        // Without kube-proxy, Cilium cannot reach the API through its Service.
         values["kubeProxyReplacement"] = true.into();
         values["k8sServiceHost"] = endpoint.domain.clone().into();
         values["k8sServicePort"] = endpoint.port.into();

@@ -16,8 +16,8 @@ use crate::install::{Inputs, InstallError};
 const IMAGE: &str = "ghcr.io/flannel-io/flannel";
 const PLUGIN_IMAGE: &str = "ghcr.io/flannel-io/flannel-cni-plugin";
 
-/// Where flannel tells the kubelet of its node, on the loopback address, that it has reached the API. flannel has no usual port
-/// for it; this one is beside those of Kubernetes' own components (10248 to 10259) and none of them uses it.
+/// The loopback port on which flannel reports to the kubelet that it has reached the API. flannel has no default for it; this port is next
+/// to those of Kubernetes components (10248 to 10259) and unused by them.
 const HEALTH_PORT: u16 = 10261;
 
 pub const FLANNEL: Concern = Concern {
@@ -46,7 +46,7 @@ pub const FLANNEL: Concern = Concern {
         chains: &["FLANNEL-"],
         // flannel, pkg/trafficmngr/nftables
         tables: &["ip flannel-ipv4", "ip6 flannel-ipv6"],
-        // Those of host-gw say nothing of who made them (linux/rtnetlink.h, RTPROT_BOOT).
+        // Routes created by host-gw do not identify their creator (linux/rtnetlink.h, RTPROT_BOOT).
         routes: &["boot"],
         ..Leftovers::NOTHING
     },
@@ -72,7 +72,7 @@ fn refuses(cluster: &Cluster, found: &mut Refusals) {
     );
 }
 
-/// Applies it from a control plane.
+/// Applies flannel from a control plane.
 fn apply(inputs: &Inputs) -> Result<Step, InstallError> {
     let network = &inputs.cluster.spec.network;
     let mut backend = json!({ "Type": network.flannel.backend_mode });

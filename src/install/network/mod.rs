@@ -1,4 +1,4 @@
-//! The network plugin. Each that `kk` installs is a file of this directory, and a line of [`of`].
+//! The network plugin. Each plugin that `kk` installs has a file in this directory and a line in [`of`].
 
 pub mod calico;
 pub mod cilium;
@@ -19,7 +19,7 @@ use crate::host::part::{Content, NO_ANSWER, Part};
 use crate::probe::{self, ClusterProbe};
 use crate::yaml::YamlPath;
 
-/// The plugin of a cluster file; `None` for one that `kk` does not install.
+/// Returns the concern of a plugin; `None` if `kk` does not install it.
 pub fn of(plugin: NetworkPlugin) -> Option<&'static Concern> {
     match plugin {
         NetworkPlugin::Flannel => Some(&flannel::FLANNEL),
@@ -41,9 +41,9 @@ pub const NETWORK: Concern = Concern {
     },
     leaves: Leftovers {
         paths: &["/etc/cni/net.d", "/opt/cni/bin", "/var/lib/cni"],
-        // The bridge of the plugin of that name, which others call.
+        // The bridge created by the `bridge` plugin, which other plugins call.
         links: &["cni0"],
-        // Of ports that pods have on their host.
+        // The chains for host ports of pods.
         chains: &["CNI-"],
         ..Leftovers::NOTHING
     },
@@ -72,7 +72,7 @@ const FIELDS: &[ClusterField] = &[
     ),
 ];
 
-/// The plugin that a cluster file asks for, also by an addon of its own.
+/// Returns the plugin that the cluster file selects, directly or through an addon.
 fn wanted(cluster: &Cluster) -> NetworkPlugin {
     let is_cilium = |addon: &Addon| addon.name == Implied::Cilium.name();
     match cluster.spec.network.plugin {
@@ -81,13 +81,13 @@ fn wanted(cluster: &Cluster) -> NetworkPlugin {
     }
 }
 
-/// Applies the plugin from the first control plane; `None` where the cluster file wants none of kk's.
+/// Applies the plugin from the first control plane; `None` if the cluster file selects none that kk installs.
 pub fn apply(inputs: &Inputs) -> Result<Option<Step>, InstallError> {
     let lead = inputs.first_control_plane()?;
     of(inputs.cluster.spec.network.plugin).map_or(Ok(None), |plugin| (plugin.install)(inputs, lead))
 }
 
-/// The probe of a cluster's nodes. `arch`: of a host, where it is known.
+/// Returns the probe for a cluster's nodes. `arch` returns a host's architecture, if known.
 pub fn probe(cluster: &Cluster, inventory: Option<&Inventory>, arch: impl Fn(&Host) -> Option<String>) -> ClusterProbe {
     let platforms =
         inventory.and_then(|inventory| inventory.image(probe::IMAGE)).map_or(&[][..], |image| &image.platforms);
@@ -116,11 +116,11 @@ pub fn probe(cluster: &Cluster, inventory: Option<&Inventory>, arch: impl Fn(&Ho
     }
 }
 
-/// A manifest, applied from a control plane. `object` gets its checksum: what counts is what was applied in the cluster, and the control
-/// plane that it is worked on from may be another one tomorrow.
+/// Applies a manifest from a control plane. Its checksum is stored on `object` in the cluster, because a later run may use another control
+/// plane.
 fn applied(title: &str, manifest: &str, object: &str) -> Part {
     let checksum = Digest::of(manifest.as_bytes()).hex();
-    // What the object has made goes first, which takes longer than other answers.
+    // Deletion waits for the object's dependents, so it takes longer than other requests.
     let deletion = [KUBECTL.trim_end_matches(" --request-timeout 20s"), "delete", object].join(" ");
     let annotation = "-o 'jsonpath={.metadata.annotations.kk\\.dev/sha256}'";
     Part::command(

@@ -1,11 +1,11 @@
-//! What `kk` writes into `/etc/hosts` of each host: blocks with marks, beside which the file stays as it is.
+//! The marked blocks that `kk` writes into `/etc/hosts` on each host. The rest of the file is unchanged.
 
 use crate::cluster::Cluster;
 use crate::host::part::{FileBlock, Part};
 use crate::install::registry::RegistryAddress;
 
-/// All hosts and the registry by name, so that nothing depends on a DNS of the site. Nodes know each other by address: where the
-/// operating system is left alone, only the registry is named.
+/// Returns the entries for all hosts and the registry, so that nothing depends on the site's DNS. Nodes reach each other by address, so if
+/// OS configuration is skipped, only the registry is listed.
 pub fn all(cluster: &Cluster) -> Part {
     let spec = &cluster.spec;
     let mut lines = String::new();
@@ -25,7 +25,7 @@ pub fn all(cluster: &Cluster) -> Part {
     Part::Block(FileBlock { path: "/etc/hosts".into(), marker: "hosts".into(), content: lines.into() })
 }
 
-/// Where the name of the API's endpoint leads; `None` where a DNS of the site knows it.
+/// Returns the entry for the API endpoint's name; `None` if the site's DNS resolves it.
 pub fn endpoint(cluster: &Cluster, address: &str) -> Option<Part> {
     let endpoint = &cluster.spec.control_plane_endpoint;
     (!endpoint.external_dns).then(|| {

@@ -1,4 +1,4 @@
-//! Firewall rules: the cluster's hosts, pods and Services may reach a host on every port, and everybody else on its public ports.
+//! Firewall rules: the cluster's hosts, pods and Services may reach a host on every port; all other clients only on its public ports.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +12,7 @@ use crate::install::{kubernetes, service_route, shell};
 
 /// Exists on hosts whose rules `kk` maintains.
 const MARK: &str = "/var/lib/kk/firewall";
-/// Of zones whose sources overlap, firewalld takes the first by name.
+/// If the sources of zones overlap, firewalld uses the zone whose name sorts first.
 const ZONE_FILE: &str = "/etc/firewalld/zones/00-kk.xml";
 const SERVICE_FILE: &str = "/etc/firewalld/services/kk.xml";
 const NODE_PORTS: &str = "30000-32767";
@@ -35,7 +35,7 @@ impl Firewall {
     }
 }
 
-/// What `kk` does about a firewall.
+/// How `kk` handles a firewall.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Handling {
     Open,
@@ -51,7 +51,7 @@ pub struct HostFirewall {
     inherited: bool,
     /// Sources of the site's own zones. firewalld refuses a source that is in two zones.
     foreign_sources: BTreeSet<String>,
-    /// Those that have an address of the cluster file.
+    /// The interfaces that have an address from the cluster file.
     interfaces: BTreeSet<String>,
 }
 
@@ -164,7 +164,7 @@ pub fn remove() -> Part {
 }
 
 fn ranges(both: &str) -> impl Iterator<Item = String> {
-    // As the firewalls print them.
+    // Normalize to the form that the firewalls print.
     both.split(',').filter_map(|range| Some(range.trim().parse::<ipnet::IpNet>().ok()?.trunc().to_string()))
 }
 

@@ -12,13 +12,13 @@ use crate::install::{Inputs, InstallError, concerns};
 pub const MODULES_FILE: &str = "/etc/modules-load.d/kk.conf";
 /// Sorts after `99-sysctl.conf`, the link to `/etc/sysctl.conf`.
 pub const SYSCTL_FILE: &str = "/etc/sysctl.d/zz-kk.conf";
-/// Its name in earlier releases.
+/// The file's name in earlier kk releases.
 pub const OLD_SYSCTL_FILE: &str = "/etc/sysctl.d/99-kk.conf";
 
 /// Parameters that must be 1 on a node.
 pub const SWITCHES: [&str; 2] = ["net.ipv4.ip_forward", "net.bridge.bridge-nf-call-iptables"];
 
-/// Modules that the kernel does not load on demand, each with a test that also works where it is built in.
+/// Modules that the kernel does not load on demand, each with a test that also works for a built-in module.
 const MODULES: [(&str, &str); 4] = [
     ("overlay", "grep -qw overlay /proc/filesystems"),
     ("br_netfilter", "[ -e /proc/sys/net/bridge/bridge-nf-call-iptables ]"),
@@ -26,7 +26,7 @@ const MODULES: [(&str, &str); 4] = [
     ("ip_vs", "[ -e /proc/net/ip_vs ]"),
 ];
 
-/// What a host's roles need of its kernel. Nothing where it runs only etcd or a plain registry.
+/// Returns the kernel features that a host's roles need; none if it runs only etcd or a plain registry.
 pub fn features(cluster: &Cluster, host: &Host) -> Vec<KernelFeature> {
     let mut features: Vec<KernelFeature> = Vec::new();
     for feature in concerns::on(cluster, host).flat_map(|concern| (concern.kernel)(cluster)) {
@@ -59,7 +59,7 @@ pub(super) fn parts(inputs: &Inputs, host: &Host) -> Result<Vec<Part>, InstallEr
     ])
 }
 
-/// The numbers that the host's own files set. Of several for one parameter, the highest.
+/// Returns the numeric parameters set in the host's own files, using the highest of several values.
 pub fn configured(lines: &[SysctlLine]) -> BTreeMap<String, i64> {
     let mut highest = BTreeMap::new();
     for line in lines {
@@ -69,7 +69,7 @@ pub fn configured(lines: &[SysctlLine]) -> BTreeMap<String, i64> {
     highest
 }
 
-/// `key = value`, and whether the parameter may be missing: sysctl.d(5) marks that with a dash.
+/// Parses `key = value`, and whether the parameter may be missing, which sysctl.d(5) marks with a dash.
 fn setting(line: &str) -> Option<(&str, &str, bool)> {
     let (key, value) = line.split_once('=').filter(|_| !line.trim_start().starts_with('#'))?;
     let key = key.trim();
@@ -87,7 +87,7 @@ fn keep_higher(settings: &str, configured: &BTreeMap<String, i64>) -> String {
     settings.lines().map(|line| raised(line).unwrap_or_else(|| line.to_owned()) + "\n").collect()
 }
 
-/// The check and the command that sets the parameters now.
+/// Returns the check, and the command that applies the parameters immediately.
 fn scripts(settings: &str) -> (String, String) {
     let (mut check, mut apply) = (String::new(), String::new());
     for (key, value, optional) in settings.lines().filter_map(setting) {

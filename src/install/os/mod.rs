@@ -1,4 +1,4 @@
-//! The operating system: name, name resolution, kernel settings.
+//! Operating system configuration: hostname, name resolution, kernel settings.
 
 pub mod etc_hosts;
 pub mod firewall;
@@ -16,16 +16,16 @@ use crate::host::part::Part;
 use crate::host::{Step, quote};
 use crate::yaml::YamlPath;
 
-/// Directory on hosts for what kk itself must remember there.
+/// The directory for kk's own state on hosts.
 pub const STATE: &str = "/var/lib/kk";
 
-/// The name that a host had before kk gave it one; `kk delete cluster` gives it back.
+/// The file with the host's original hostname, which `kk delete cluster` restores.
 pub const NAME_BEFORE: &str = "/var/lib/kk/hostname-before";
 
-/// There while the kubelet has to start again, as it runs under another name or with other variables than it should.
+/// Exists while the kubelet needs a restart, because it runs with an outdated hostname or environment.
 const KUBELET_STALE: &str = "/run/kk/kubelet-stale";
 
-/// Written where cloud-init is installed.
+/// Written if cloud-init is installed.
 const CLOUD_INIT: &str = "/etc/cloud/cloud.cfg.d/99-kk.cfg";
 
 /// Written on nodes where NetworkManager is installed.
@@ -34,7 +34,7 @@ const NETWORK_MANAGER: &str = "/etc/NetworkManager/conf.d/zz-kk.conf";
 /// Written on nodes where systemd-networkd is installed.
 const NETWORKD: &str = "/etc/systemd/networkd.conf.d/zz-kk.conf";
 
-/// Which cluster the host belongs to, and from which site that was made.
+/// Records which cluster the host belongs to, and which site created that cluster.
 const BELONGS: &str = "/var/lib/kk/site";
 
 pub const SYSTEM: Concern = Concern {
@@ -147,7 +147,8 @@ fn refuses(cluster: &Cluster, found: &mut Refusals) {
     }
 }
 
-/// Name, `/etc/hosts`, kernel settings. `names` is [`etc_hosts::all`] of the cluster, which is the same on every host.
+/// Configures the hostname, `/etc/hosts` and kernel settings. `names` is [`etc_hosts::all`] of the cluster, which is the same on every
+/// host.
 pub fn configure(inputs: &Inputs, names: &Part, host: &Host) -> Result<Step, InstallError> {
     let configures = !inputs.cluster.spec.system.skip_configure_os;
     let mut parts: Vec<Part> = if configures { vec![hostname(host), names_stay()] } else { Vec::new() };
@@ -169,8 +170,7 @@ pub fn configure(inputs: &Inputs, names: &Part, host: &Host) -> Result<Step, Ins
     Ok(Step::new("os/configure", "Configure the operating system", parts))
 }
 
-/// The host's name, now and after a reboot. In containers the file is a mount, hence written in place. A kubelet that runs has
-/// the former name.
+/// Sets the hostname persistently. In containers the file is a mount, so it is written in place. A running kubelet keeps the old name.
 fn hostname(host: &Host) -> Part {
     let name = quote(&host.name);
     Part::command(
@@ -184,13 +184,13 @@ fn hostname(host: &Host) -> Part {
     )
 }
 
-/// The names that kk sets are there after a reboot too.
+/// Makes the names that kk sets survive a reboot.
 fn names_stay() -> Part {
     let script = |call: &str| format!("{}{call}", include_str!("names.sh"));
     Part::command("Keep cloud-init from changing names", script("kk_names_stay"), script("kk_keep_names"))
 }
 
-/// The interfaces of network plugins are theirs alone.
+/// Keeps NetworkManager from managing the interfaces of network plugins.
 fn interfaces_left_alone() -> Part {
     let script = |call: &str| format!("{}{call}", include_str!("network_manager.sh"));
     Part::command(
@@ -200,7 +200,7 @@ fn interfaces_left_alone() -> Part {
     )
 }
 
-/// So are their routes.
+/// Keeps systemd-networkd from managing the routes of network plugins.
 fn routes_left_alone() -> Part {
     let script = |call: &str| format!("{}{call}", include_str!("networkd.sh"));
     Part::command(
@@ -210,7 +210,7 @@ fn routes_left_alone() -> Part {
     )
 }
 
-/// The kubelet starts again where a part before has asked for it. Where none runs, nothing happens.
+/// Restarts the kubelet if an earlier part requested it. Does nothing if no kubelet runs.
 fn kubelet_current() -> Part {
     Part::command(
         "Restart the kubelet if its environment has changed",
@@ -219,12 +219,12 @@ fn kubelet_current() -> Part {
     )
 }
 
-/// Nothing is left beside units that are gone.
+/// Removes the drop-ins of units that no longer exist.
 pub fn forgotten() -> Part {
     no_proxy::forgotten()
 }
 
-/// Others who name this host in a cluster file of theirs are refused by it.
+/// Records the host's cluster and site, so that other clusters that list this host are rejected.
 fn belongs(inputs: &Inputs) -> Part {
     Part::file(BELONGS, format!("cluster {}\nsite {}\n", inputs.cluster.name, inputs.keys.service_account.id()))
 }
@@ -238,7 +238,7 @@ fn selinux_permissive() -> Part {
     )
 }
 
-/// Kubelets refuse to start with swap unless told otherwise.
+/// Kubelets refuse to start with swap enabled, unless configured otherwise.
 fn swap_off(cluster: &Cluster) -> Option<Part> {
     let refused = cluster.spec.kubernetes.kubelet_configuration.get("failSwapOn") != Some(&false.into());
     let script = |call: &str| format!("{}{call}", include_str!("swap.sh"));
@@ -250,7 +250,7 @@ mod tests {
     use std::path::Path;
     use std::process::Command;
 
-    /// What the directory's file says after the script has run, which then finds it as it should be.
+    /// Runs the script, asserts that its check then passes, and returns the resulting file.
     fn kept_from(folder: &Path) -> String {
         let run = |call: &str| {
             let places = format!("kk_cloud={0} kk_instance={0}/instance\n", folder.display());
@@ -272,7 +272,7 @@ mod tests {
         let settings = kept_from(folder.path());
         assert!(settings.ends_with("\npreserve_hostname: true\nmanage_etc_hosts: false\n"), "{settings}");
 
-        // What an instance was told comes before the directory's files.
+        // An instance's user data takes precedence over the directory's files.
         std::fs::create_dir(folder.path().join("instance")).unwrap();
         write("instance/cloud-config.txt", "#cloud-config\nhostname: vm1\nmanage_etc_hosts: true\n");
         let settings = kept_from(folder.path());

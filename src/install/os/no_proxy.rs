@@ -1,6 +1,6 @@
-//! Services of kk use no proxy of their host's.
+//! Keeps kk's services from using the host's proxy.
 //!
-//! Some companies set one for all services of systemd (`DefaultEnvironment`). It does not lead to the site's own registry, nor to its API.
+//! Some companies set a proxy for all systemd services (`DefaultEnvironment`). It cannot reach the site's registry or API.
 
 use super::{KUBELET_STALE, shell};
 use crate::cluster::{Host, Role};
@@ -10,14 +10,14 @@ use crate::install::{Inputs, concerns, service_route};
 
 const SCRIPT: &str = include_str!("no_proxy.sh");
 
-/// A file beside each unit that kk installs on the host. A unit for whose template the site has set a proxy keeps it.
+/// Writes a drop-in for each unit that kk installs on the host. A unit whose site template sets a proxy keeps it.
 pub fn part(inputs: &Inputs, host: &Host) -> Part {
     let leaves = concerns::on(inputs.cluster, host).flat_map(|concern| concern.leaves.paths.iter().copied());
     let renewal = inputs.cluster.has_role(&host.name, Role::ControlPlane).then_some(RENEWAL);
     let units = leaves
         .chain(renewal)
         .filter_map(|path| path.strip_prefix("/etc/systemd/system/"))
-        // The keeper of the route asks nobody for anything.
+        // The service that maintains the route makes no network requests.
         .filter(|name| name.ends_with(".service") && *name != service_route::UNIT && !sets_proxy(inputs, name));
     let units: Vec<&str> = units.collect();
     let values = shell::values(&[("units", &units.join(" ")), ("stale", KUBELET_STALE)]);
@@ -25,7 +25,7 @@ pub fn part(inputs: &Inputs, host: &Host) -> Part {
     Part::command("Configure kk's services to use no proxy", script("kk_without_proxies"), script("kk_remove_proxies"))
 }
 
-/// Nothing of it is left beside units that are gone.
+/// Removes the drop-ins of units that no longer exist.
 pub fn forgotten() -> Part {
     let script = |call: &str| format!("kk_units='' kk_stale=''\n{SCRIPT}{call}");
     Part::command("Remove the proxy settings of removed services", script("kk_forgotten"), script("kk_forget"))

@@ -1,4 +1,4 @@
-//! How the private registry is reached, by the operator and by nodes.
+//! How the operator and the nodes connect to the private registry.
 
 use super::{RegistryAddress, harbor};
 use crate::cluster::{Cluster, Host, RegistryAuth};
@@ -7,23 +7,23 @@ use crate::image::{AllowedHost, Egress};
 use crate::install::RegistryAccounts;
 use crate::install::certs::Keys;
 
-/// The registry on one of its hosts, or the site's own.
+/// The registry on one of its hosts, or the site's external registry.
 #[derive(Clone, Debug)]
 pub struct Instance {
     pub access: RegistryAccess,
-    /// The host of the cluster and the port on it, for connections through its SSH session; `None` for the site's own.
+    /// The cluster host and port, for connections through its SSH session; `None` for an external registry.
     pub runs_on: Option<(String, u16)>,
 }
 
 impl Instance {
-    /// The host of the cluster that it runs on.
+    /// Returns the cluster host that this instance runs on.
     pub fn host(&self) -> Option<&str> {
         self.runs_on.as_ref().map(|(host, _)| host.as_str())
     }
 }
 
-/// Every instance of the registry, as the operator's machine pushes to it; they all hold the same images. Of those that share their
-/// data there is one.
+/// Returns every registry instance that the operator's machine pushes to; all contain the same images. Instances that share storage count
+/// as one.
 pub fn instances(cluster: &Cluster, accounts: &RegistryAccounts, keys: &Keys) -> Vec<Instance> {
     let port = RegistryAddress::of(cluster).map_or(super::HTTPS, |address| address.port);
     let mut all = on_each_host(cluster, for_operator(cluster, accounts, keys), port);
@@ -33,7 +33,7 @@ pub fn instances(cluster: &Cluster, accounts: &RegistryAccounts, keys: &Keys) ->
     all
 }
 
-/// The registry on each of its hosts, with an account that may do everything there: Harbor's administrator, else the operator's own.
+/// Returns the registry on each of its hosts with an account that has full access: Harbor's administrator, or else the operator's.
 pub fn administered(cluster: &Cluster, accounts: &RegistryAccounts, keys: &Keys) -> Vec<Instance> {
     let mut all = instances(cluster, accounts, keys);
     if let Some(secrets) = &accounts.harbor {
@@ -45,7 +45,7 @@ pub fn administered(cluster: &Cluster, accounts: &RegistryAccounts, keys: &Keys)
     all
 }
 
-/// The registry on each of its hosts, as nodes pull from it.
+/// Returns the registry on each of its hosts, with the access that nodes use to pull.
 pub fn instances_for_nodes(cluster: &Cluster, accounts: &RegistryAccounts, keys: &Keys) -> Vec<Instance> {
     on_each_host(cluster, for_nodes(cluster, accounts, keys), super::port_for_nodes(cluster))
 }
@@ -63,7 +63,7 @@ fn on_each_host(cluster: &Cluster, access: Option<RegistryAccess>, port: u16) ->
     hosts.iter().map(on).collect()
 }
 
-/// How the operator's machine reaches the registry, where there are several the first; `None` where the cluster file names none.
+/// Returns the operator's access to the registry (the first instance, if there are several); `None` if the cluster file has no registry.
 pub fn for_operator(cluster: &Cluster, accounts: &RegistryAccounts, keys: &Keys) -> Option<RegistryAccess> {
     let address = RegistryAddress::of(cluster)?;
     let host = cluster.registry_name()?;
@@ -89,13 +89,13 @@ pub fn for_operator(cluster: &Cluster, accounts: &RegistryAccounts, keys: &Keys)
     Some(access)
 }
 
-/// KubeKey's files name a private registry without TLS so. The one that kk installs has it.
+/// KubeKey files mark a private registry without TLS this way. The registry that kk installs always has TLS.
 fn is_insecure(cluster: &Cluster, address: &RegistryAddress, host: &String) -> bool {
     !address.is_ours() && cluster.spec.registry.insecure_registries.contains(host)
 }
 
-/// How nodes reach the registry; `None` where the cluster file names none. One that kk did not install has no port for
-/// nodes; that their account may only pull is up to whoever runs it.
+/// Returns the nodes' access to the registry; `None` if the cluster file has none. An external registry has no separate port for nodes, and
+/// its administrator must make their account pull-only.
 pub fn for_nodes(cluster: &Cluster, accounts: &RegistryAccounts, keys: &Keys) -> Option<RegistryAccess> {
     let mut access = for_operator(cluster, accounts, keys)?;
     let (address, pull) = (RegistryAddress::of(cluster)?, &cluster.spec.registry.pull);
@@ -110,7 +110,7 @@ pub fn for_nodes(cluster: &Cluster, accounts: &RegistryAccounts, keys: &Keys) ->
     Some(access)
 }
 
-/// The registry may lead to the cluster's own hosts, and to those that the cluster file allows it.
+/// The registry may redirect to the cluster's own hosts, and to those that the cluster file allows.
 fn egress(cluster: &Cluster, host: &str, auth: &RegistryAuth) -> Egress {
     let own = cluster.spec.hosts.iter().flat_map(|host| {
         let addresses = std::iter::once(host.address.as_str()).chain(host.internal_address.split(','));

@@ -1,26 +1,26 @@
-//! Where the private registry is.
+//! The address of the private registry.
 
 use std::net::IpAddr;
 
 use crate::cluster::{Cluster, Host};
 
-/// The port of HTTPS, which is meant where a registry's name has none.
+/// The HTTPS port, used if a registry's name has no port.
 pub const HTTPS: u16 = 443;
 
-/// Where the private registry is: by which name images are asked for, and which hosts of the cluster run it.
+/// The address of the private registry: the name used in image references, and the cluster hosts that run it.
 #[derive(Clone, Debug)]
 pub struct RegistryAddress<'a> {
-    /// Its host name or address, without a port; an IPv6 address has its brackets.
+    /// The host name or address without a port; an IPv6 address includes its brackets.
     pub name: String,
     pub port: u16,
-    /// In the order of the cluster file; none where the registry is the site's own.
+    /// In cluster file order; empty for an external registry.
     pub hosts: Vec<&'a Host>,
-    /// The address that its hosts pass on, if they have one.
+    /// The virtual IP shared by its hosts, if any.
     moves: Option<&'a str>,
 }
 
 impl<'a> RegistryAddress<'a> {
-    /// `None` where the cluster file names no registry.
+    /// Returns `None` if the cluster file has no registry.
     pub fn of(cluster: &'a Cluster) -> Option<Self> {
         let written = cluster.registry_name()?;
         let port = written.rsplit_once(':').and_then(|(name, port)| Some((name, port.parse().ok()?)));
@@ -34,7 +34,7 @@ impl<'a> RegistryAddress<'a> {
         !self.hosts.is_empty()
     }
 
-    /// Where the name leads on hosts of the cluster; `None` for the site's own registry, which DNS knows.
+    /// Returns the address that the name resolves to on cluster hosts; `None` for an external registry, which DNS resolves.
     pub fn leads_to(&self) -> Option<&'a str> {
         let first = self.hosts.first()?;
         Some(self.moves.unwrap_or_else(|| first.internal_ipv4()))
@@ -46,7 +46,7 @@ impl<'a> RegistryAddress<'a> {
     }
 }
 
-/// The port at which nodes pull from the registry that kk installs. Harbor knows rights, and needs no second one.
+/// Returns the port on which nodes pull from the registry that kk installs. Harbor has access control and needs no second port.
 pub fn port_for_nodes(cluster: &Cluster) -> u16 {
     match cluster.spec.registry.kind.is_harbor() {
         true => RegistryAddress::of(cluster).map_or(HTTPS, |address| address.port),

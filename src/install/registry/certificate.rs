@@ -1,11 +1,11 @@
-//! Whose certificate the registry shows that `kk` installs: one of the site's own CA, or that of the cluster file.
+//! The certificate of the registry that `kk` installs: issued by the site's CA, or supplied in the cluster file.
 
 use super::{RegistryAddress, harbor, is_generated};
 use crate::cluster::{Cluster, RegistryAuth};
 use crate::install::unsupported::Refusals;
 use crate::yaml::YamlPath;
 
-/// The registry's name and its entry of `spec.registry.auths`, if `kk` installs the registry and the entry brings a certificate for it.
+/// Returns the registry's name and its `spec.registry.auths` entry, if `kk` installs the registry and the entry supplies a certificate.
 pub fn supplied(cluster: &Cluster) -> Option<(String, &RegistryAuth)> {
     let name = cluster.registry_name().filter(|_| !cluster.registry_hosts().is_empty())?;
     let auth = cluster.spec.registry.auths.get(&name)?;
@@ -13,7 +13,7 @@ pub fn supplied(cluster: &Cluster) -> Option<(String, &RegistryAuth)> {
     brings.then_some((name, auth))
 }
 
-/// By which names clients connect that cannot do without: the registry's own, and for two Harbors that copy images to each other their
+/// Returns the names that the certificate must cover: the registry's name and, for two Harbors that replicate to each other, their
 /// addresses.
 pub fn names_of_clients(cluster: &Cluster) -> Vec<String> {
     let name = RegistryAddress::of(cluster).map(|address| address.name.trim_matches(['[', ']']).to_owned());
@@ -23,7 +23,7 @@ pub fn names_of_clients(cluster: &Cluster) -> Vec<String> {
     name.into_iter().chain(addresses).collect()
 }
 
-/// The registry that `kk` installs always has TLS, with a certificate that is checked.
+/// The registry that `kk` installs always uses TLS with certificate verification.
 pub(super) fn refuses(cluster: &Cluster, found: &mut Refusals) {
     let tls = "the registry that kk installs has TLS, and its certificate is checked.";
     found.when(cluster.spec.registry.plain_http, "spec.registry.plainHTTP", tls);

@@ -1,4 +1,4 @@
-//! The distribution registry as a systemd service with TLS and a password. Nodes pull from a service of their own, [`pull`].
+//! The distribution registry as a systemd service with TLS and a password. Nodes pull from a separate service, [`pull`].
 
 use std::time::Duration;
 
@@ -19,7 +19,7 @@ use crate::install::folders::{self, ProgramFolder};
 use crate::install::templates::embedded;
 use crate::install::{Inputs, InstallError, config, restart};
 
-/// Where it keeps its blobs.
+/// The directory for the registry's blobs.
 pub const DATA: ProgramFolder = ProgramFolder {
     name: "registry",
     field: "spec.registry.registryDataDir",
@@ -71,13 +71,13 @@ pub const DISTRIBUTION: Concern = Concern {
     ..NOTHING
 };
 
-/// The distribution registry, running.
+/// Installs and starts the distribution registry.
 fn install(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     let component = inputs.component("docker-registry", host)?;
     let data = (DATA.path)(inputs.cluster);
     let port = RegistryAddress::of(inputs.cluster).map_or(super::HTTPS, |address| address.port);
     let unit = inputs.templates.render("registry.service", json!({}))?;
-    // Signs upload sessions; any text that stays the same and is not to be guessed serves.
+    // Signs upload sessions; any stable, unguessable string will do.
     let secret = Digest::of(inputs.registry.operator.htpasswd.expose_secret().as_bytes()).hex();
     let settings = inputs.templates.render("registry.yaml", json!({ "data": data, "port": port, "secret": secret }))?;
     let version = Digest::of(format!("{unit}{settings}{}", inputs.source("docker-registry", host)?.sha256).as_bytes());
@@ -113,7 +113,7 @@ fn install(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     Ok(Step::new("registry/install", format!("Install the registry {}", component.version), parts))
 }
 
-/// The space of what no image names is free. Nodes go on pulling from the service for them; pushes wait.
+/// Garbage-collects unreferenced blobs. Nodes keep pulling from their own service; pushes have to wait.
 pub(super) fn collected(cluster: &Cluster) -> Step {
     const GARBAGE: &str = include_str!("garbage.sh");
     let port = RegistryAddress::of(cluster).map_or(super::HTTPS, |address| address.port);
@@ -121,7 +121,7 @@ pub(super) fn collected(cluster: &Cluster) -> Step {
     let parts = vec![
         Part::command("Free the space of deleted images", script("kk_is_clean"), script("kk_clean"))
             .within(Duration::from_secs(12 * 3600)),
-        // Where this was cut off, the registry is still stopped.
+        // After an interrupted run, the registry is still stopped.
         Part::command(
             "Start the registry again",
             "systemctl is-active --quiet registry.service",
@@ -132,7 +132,7 @@ pub(super) fn collected(cluster: &Cluster) -> Step {
     Step::new("registry/garbage", "Free the space of deleted images", parts)
 }
 
-/// The registry runs with its new certificate.
+/// Makes the registry use its new certificate.
 pub(super) fn renewed(cluster: &Cluster, keys: &Keys) -> Result<Vec<Part>, InstallError> {
     let port = RegistryAddress::of(cluster).map_or(super::HTTPS, |address| address.port);
     let mut parts = pair(keys)?;

@@ -1,4 +1,4 @@
-//! A registry of the site's own: `kk` pushes to it and lets nodes pull from it, and installs nothing.
+//! An external registry: `kk` pushes to it and configures nodes to pull from it, but installs nothing.
 
 use crate::cluster::{Cluster, PULL_PORT};
 use crate::install::concern::{Concern, ConcernHosts, NOTHING};

@@ -12,11 +12,11 @@ use crate::host::{Step, quote};
 use crate::install::kubernetes::{KUBECTL, api_server_url, kubeadm};
 use crate::install::{InstallError, config};
 
-/// How long new pods may take until they run well.
+/// The timeout for new pods to become healthy.
 const PATIENCE: Duration = Duration::from_secs(180);
 
-/// The static pods of this host run as the ClusterConfiguration says, under a certificate with the names of all hosts. Where
-/// they do not run well with it, those that ran before are put back, and the step fails.
+/// Updates this host's static pods to the ClusterConfiguration, with a certificate that names all hosts. If the new pods are unhealthy,
+/// rolls back and fails.
 pub fn run(cluster: &Cluster, host: &Host, configuration: &Value) -> Result<Step, InstallError> {
     let own = format!("{KUBECTL} --server {}", api_server_url(cluster, host));
     let script = |call: &str| {
@@ -26,13 +26,13 @@ pub fn run(cluster: &Cluster, host: &Host, configuration: &Value) -> Result<Step
     let pods =
         Part::command("Apply the cluster's settings to the control plane", script("kk_check"), script("kk_apply"))
             .reading(document::content(of_host(cluster, host, configuration)?, &[configuration]))
-            // New pods, and where they fail the former ones.
+            // Allow time for the new pods and for a rollback.
             .within(2 * PATIENCE + Duration::from_secs(60));
     let parts = vec![names(cluster, host, configuration)?, pods];
     Ok(Step::new("kubernetes/control-plane", "Update the settings of the control plane", parts))
 }
 
-/// What kubeadm is told to make files for this control plane.
+/// Returns the kubeadm configuration that generates the files for this control plane.
 fn of_host(cluster: &Cluster, host: &Host, configuration: &Value) -> Result<String, InstallError> {
     let init = json!({
         "apiVersion": kubeadm::API,
@@ -43,8 +43,8 @@ fn of_host(cluster: &Cluster, host: &Host, configuration: &Value) -> Result<Stri
     config::yaml_stream("kubeadm.yaml", &[init, configuration.clone()])
 }
 
-/// A certificate with at least the names of all hosts; a host that has left may still stand in it. kubeadm signs it
-/// beside the old one, and the API server takes it up by itself.
+/// Ensures that the certificate names all hosts; it may also name removed ones. kubeadm signs the new one next to the old one, and the API
+/// server reloads it automatically.
 pub fn names(cluster: &Cluster, host: &Host, configuration: &Value) -> Result<Part, InstallError> {
     let patterns: Vec<String> = kubeadm::names(cluster).iter().filter_map(|name| in_certificate(name)).collect();
     let pki = "/etc/kubernetes/pki";
@@ -66,8 +66,8 @@ pub fn names(cluster: &Cluster, host: &Host, configuration: &Value) -> Result<Pa
     Ok(part.reading(document::content(of_host(cluster, host, &beside)?, &[configuration])))
 }
 
-/// How a name stands in a certificate's list of names, in hexadecimal digits (RFC 5280, GeneralName): `dNSName` is [2],
-/// `iPAddress` is [7]. `None` for what is longer than a length of one byte says.
+/// Encodes a name as it appears in a certificate's alternative names, in hex (RFC 5280, GeneralName): `dNSName` is [2], `iPAddress` is [7].
+/// `None` if its length does not fit in one byte.
 fn in_certificate(name: &str) -> Option<String> {
     let (tag, bytes) = match name.parse::<IpAddr>() {
         Ok(IpAddr::V4(address)) => (0x87, address.octets().to_vec()),

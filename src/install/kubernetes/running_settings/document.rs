@@ -1,4 +1,4 @@
-//! Documents of settings: compared as Kubernetes reads them, and written where they differ.
+//! Configuration documents: compared the way Kubernetes reads them, and written only if they differ.
 
 use serde_json::{Map, Value};
 
@@ -7,14 +7,14 @@ use crate::host::part::Content;
 use crate::host::part::file_changes::FileChange;
 use crate::install::{InstallError, config};
 
-/// A document with these settings laid over.
+/// Returns the document with these settings merged on top.
 pub fn with(base: &Value, settings: &Value) -> Value {
     let mut document = base.as_object().cloned().unwrap_or_default();
     config::merge(&mut document, settings.as_object().unwrap_or(&Map::new()));
     Value::Object(document)
 }
 
-/// Whether two documents say the same. An empty list or object says nothing, and Kubernetes writes `5m` as `5m0s`.
+/// Whether two documents are equivalent. Empty lists and objects count as absent, and `5m` equals `5m0s`.
 pub fn same(one: &Value, other: &Value) -> bool {
     match (one, other) {
         (Value::Object(left), Value::Object(right)) => {
@@ -41,7 +41,7 @@ fn says_nothing(value: &Value) -> bool {
     }
 }
 
-/// The nanoseconds of a duration as Go writes it: `1h30m`, `0.5s`.
+/// Parses a Go duration (`1h30m`, `0.5s`) into nanoseconds.
 fn duration(text: &str) -> Option<i128> {
     const UNITS: [(&str, f64); 8] =
         [("ns", 1.0), ("us", 1e3), ("µs", 1e3), ("μs", 1e3), ("ms", 1e6), ("s", 1e9), ("m", 6e10), ("h", 3.6e12)];
@@ -58,7 +58,7 @@ fn duration(text: &str) -> Option<i128> {
     (!text.is_empty()).then_some(sum as i128)
 }
 
-/// The text of a document, its keys in the order in which Kubernetes writes them.
+/// Serializes a document with its keys in the order that Kubernetes uses.
 pub fn text(document: &Value) -> Result<String, InstallError> {
     let mut document = document.clone();
     document.sort_all_objects();
@@ -66,7 +66,7 @@ pub fn text(document: &Value) -> Result<String, InstallError> {
     Ok(text.strip_prefix("---\n").map(str::to_owned).unwrap_or(text))
 }
 
-/// A text that comes from these settings: a secret where one of them is.
+/// Wraps text generated from these settings; it is secret if any of them is.
 pub fn content(text: String, settings: &[&Value]) -> Content {
     match settings.iter().any(|settings| expose::holds_secret(settings)) {
         true => Content::Secret(text.into()),
@@ -74,7 +74,7 @@ pub fn content(text: String, settings: &[&Value]) -> Content {
     }
 }
 
-/// What a dry run shows of a document that changes: both texts without their secrets. `None` where nothing else changes.
+/// Returns both versions of a changed document for a dry run, without secrets. `None` if only secrets differ.
 pub fn change(now: &Value, then: &Value) -> Result<Option<FileChange>, InstallError> {
     let shown = |document: &Value| {
         let mut document = document.clone();

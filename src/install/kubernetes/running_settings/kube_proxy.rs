@@ -13,13 +13,13 @@ use crate::host::{Step, quote};
 use crate::install::kubernetes::{KUBECTL, kubeadm};
 use crate::install::{Inputs, InstallError};
 
-/// How long the replacement of pods may stand still.
+/// How long the rollout may go without progress.
 const PATIENCE: Duration = Duration::from_secs(120);
-/// The replacement of all pods of a large cluster.
+/// The timeout for the whole rollout in a large cluster.
 const SLOWEST: Duration = Duration::from_secs(3600);
 
-/// kube-proxy runs on every node with these settings; nothing where it does, or where there is none. It removes the rules of
-/// its former mode by itself, except for those of IPVS where it goes to iptables: see [`without_ipvs`].
+/// Rolls out kube-proxy with these settings; `None` if it is up to date or not installed. kube-proxy removes the rules of its previous mode
+/// itself, except when switching from IPVS to iptables: see [`without_ipvs`].
 pub fn run(live: &LiveCluster, wanted: &Value) -> Result<Option<Step>, InstallError> {
     let (Some(map), Some(now)) = (live.maps.get(KUBE_PROXY.map), live.read(KUBE_PROXY)) else { return Ok(None) };
     let same = document::same(&now, wanted);
@@ -28,7 +28,7 @@ pub fn run(live: &LiveCluster, wanted: &Value) -> Result<Option<Step>, InstallEr
         _ => document::text(wanted)?,
     };
     let digest = Digest::of(text.as_bytes()).hex();
-    // Whoever has never had other settings bears no mark.
+    // A kube-proxy whose settings were never changed has no marks.
     if same && (live.proxy_marks.is_empty() || live.proxy_marks == format!("{digest} {digest}")) {
         return Ok(None);
     }
@@ -52,8 +52,8 @@ pub fn run(live: &LiveCluster, wanted: &Value) -> Result<Option<Step>, InstallEr
     Ok(Some(Step::new("kubernetes/kube-proxy", "Update the settings of kube-proxy", vec![part])))
 }
 
-/// The interface that kube-proxy leaves behind where it goes from IPVS to iptables: as long as it has the addresses of Services, the
-/// host takes their packets for its own. Nothing where it is not there, or is in use.
+/// Removes the interface that kube-proxy leaves behind when it switches from IPVS to iptables. While it has the Service addresses, the host
+/// treats their packets as local. `None` if it is absent or in use.
 pub fn without_ipvs(inputs: &Inputs, host: &Host) -> Option<Step> {
     let found = inputs.live?.hosts.get(&host.name)?;
     if !found.kubelet.ipvs || kubeadm::proxy_mode(inputs.cluster) == ProxyMode::Ipvs.name() {

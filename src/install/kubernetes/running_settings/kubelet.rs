@@ -1,4 +1,4 @@
-//! Kubelets of nodes: what kubeadm has written for them, brought to what the cluster file says.
+//! Updates the kubelet configuration that kubeadm wrote on nodes to match the cluster file.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -12,18 +12,18 @@ use crate::host::{Step, quote, string_literal};
 use crate::install::kubernetes::kubeadm;
 use crate::install::{Inputs, InstallError};
 
-/// How long a node may take until it is ready again.
+/// The timeout for a node to become Ready again.
 const PATIENCE: Duration = Duration::from_secs(120);
-/// What the file with a kubelet's flags begins with.
+/// The prefix of the kubelet's flags file.
 const VARIABLE: &str = "KUBELET_KUBEADM_ARGS=";
-/// Flags that kubeadm gives a kubelet for reasons of its own.
+/// The kubelet flags that kubeadm itself sets.
 const KUBEADMS: [&str; 4] =
     ["container-runtime-endpoint", "pod-infra-container-image", "register-with-taints", "hostname-override"];
-/// Where systemd-resolved lists the name servers that it asks itself (kubeadm, componentconfigs).
+/// The file where systemd-resolved lists its upstream name servers (kubeadm, componentconfigs).
 pub const RESOLVED: &str = "/run/systemd/resolve/resolv.conf";
 
-/// The kubelet of this node runs as the cluster file says; nothing where it does. Where the node does not become ready with
-/// new settings, the former ones are put back, and the step fails.
+/// Updates this node's kubelet to match the cluster file; `None` if it already does. If the node does not become Ready, rolls back and
+/// fails.
 pub fn run(inputs: &Inputs, host: &Host, wanted: &Value) -> Result<Option<Step>, InstallError> {
     let Some(found) = inputs.live.and_then(|live| live.hosts.get(&host.name)) else { return Ok(None) };
     let files = &found.kubelet;
@@ -34,13 +34,13 @@ pub fn run(inputs: &Inputs, host: &Host, wanted: &Value) -> Result<Option<Step>,
     let then = configuration(&now, wanted, found.resolved);
     let flags_now = flags(&files.flags);
     let flags_then = with_kubeadms(&flags_now, &kubeadm::kubelet_args(inputs.cluster, host));
-    // Their order says nothing, and kubeadm has one of its own.
+    // Order does not matter, and kubeadm uses its own.
     let sorted = |flags: &[String]| flags.iter().cloned().collect::<BTreeSet<_>>();
     let same_flags = sorted(&flags_now) == sorted(&flags_then);
     if document::same(&now, &then) && same_flags && !files.unsettled {
         return Ok(None);
     }
-    // What says the same stays as it is to the letter.
+    // Leave an equivalent file byte for byte unchanged.
     let config = if document::same(&now, &then) { files.config.clone() } else { document::text(&then)? };
     let text = match same_flags {
         true => format!("{}\n{config}", files.flags.trim_end()),
@@ -59,7 +59,7 @@ pub fn run(inputs: &Inputs, host: &Host, wanted: &Value) -> Result<Option<Step>,
     Ok(Some(Step::new("kubernetes/kubelet", "Update the settings of the kubelet", vec![part])))
 }
 
-/// The configuration of one host: the cluster's, with what kubeadm finds out on each.
+/// Returns one host's configuration: the cluster's, plus what kubeadm detects per host.
 fn configuration(now: &Value, wanted: &Value, resolved: bool) -> Value {
     let mut own = json!({});
     if let Some(endpoint) = now.get("containerRuntimeEndpoint") {
@@ -71,14 +71,14 @@ fn configuration(now: &Value, wanted: &Value, resolved: bool) -> Value {
     document::with(wanted, &own)
 }
 
-/// The flags in such a file, each as `--name=value`.
+/// Parses a flags file into `--name=value` strings.
 pub(super) fn flags(text: &str) -> Vec<String> {
     let quoted = text.trim().strip_prefix(VARIABLE).unwrap_or_default();
     let line = serde_json::from_str::<String>(quoted).unwrap_or_else(|_| quoted.trim_matches('"').to_owned());
     line.split_ascii_whitespace().map(str::to_owned).collect()
 }
 
-/// These flags behind those that are kubeadm's own, unless they are among them.
+/// Returns kubeadm's own flags, except overridden ones, followed by the wanted flags.
 fn with_kubeadms(now: &[String], wanted: &Value) -> Vec<String> {
     let field = |argument: &Value, name: &str| argument[name].as_str().unwrap_or_default().to_owned();
     let wanted = wanted.as_array().into_iter().flatten();

@@ -1,4 +1,4 @@
-//! What a running cluster says of its settings: the objects in which kubeadm keeps them, and its nodes.
+//! Reads the settings of a running cluster: the objects in which kubeadm stores them, and its nodes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +11,7 @@ use crate::host::facts::{Facts, KubeletSettings};
 use crate::host::quote;
 use crate::install::kubernetes::{KUBECTL, api_server_url};
 
-/// The longest text of one thing that is read.
+/// The maximum size of one item that is read.
 const LONGEST: usize = 4 << 20;
 
 /// A document in a ConfigMap of kube-system.
@@ -21,45 +21,45 @@ pub struct ConfigMapDocument {
     pub key: &'static str,
 }
 
-/// kubeadm's record of the cluster, from which control planes that join later are configured.
+/// kubeadm's stored cluster configuration, used for control planes that join later.
 pub const CLUSTER: ConfigMapDocument = ConfigMapDocument { map: "kubeadm-config", key: "ClusterConfiguration" };
-/// What kubelets of nodes that join later are configured with.
+/// The kubelet configuration for nodes that join later.
 pub const KUBELET: ConfigMapDocument = ConfigMapDocument { map: "kubelet-config", key: "kubelet" };
-/// What kube-proxy reads when it starts.
+/// The configuration that kube-proxy reads at startup.
 pub const KUBE_PROXY: ConfigMapDocument = ConfigMapDocument { map: "kube-proxy", key: "config.conf" };
 
-/// A running cluster, as far as its settings are concerned.
+/// The settings of a running cluster.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LiveCluster {
     /// ConfigMaps of kube-system by name.
     pub maps: BTreeMap<String, LiveConfigMap>,
     pub nodes: BTreeMap<String, LiveNode>,
-    /// What kubeadm writes into a document where nobody has said anything, by kind.
+    /// kubeadm's default documents, by kind.
     pub defaults: BTreeMap<String, Value>,
-    /// Which settings kube-proxy is to have read, and which its pods have read; see `kube_proxy.sh`.
+    /// Identifies the settings that kube-proxy should have loaded, and those its pods did load; see `kube_proxy.sh`.
     pub proxy_marks: String,
-    /// flannel's network, where it is installed.
+    /// flannel's network, if flannel is installed.
     pub flannel: Option<Value>,
-    /// The pool of addresses that Calico has made, where Calico is installed; without settings where there is none.
+    /// Calico's IP pool, if Calico is installed; empty if there is no pool.
     pub calico: Option<Value>,
-    /// Calico speaks BGP with routers of the site.
+    /// Calico has BGP peerings with the site's routers.
     pub bgp_peers: bool,
-    /// Names of the releases of Helm.
+    /// The names of the Helm releases.
     pub releases: BTreeSet<String>,
     pub hosts: BTreeMap<String, OnHost>,
 }
 
-/// What programs on a host run with.
+/// The current settings of the services on a host.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct OnHost {
     pub kubelet: KubeletSettings,
-    /// The node that the host is; `None` where it is none that the cluster knows.
+    /// The host's node name; `None` if the cluster has no such node.
     pub node: Option<String>,
     /// systemd-resolved runs on the host.
     pub resolved: bool,
-    /// A network plugin is configured there, whosever it is.
+    /// Some network plugin is configured on the host, whether by kk or not.
     pub network: bool,
-    /// Settings that programs have had since they began, by field.
+    /// The settings that services were created with, by field.
     pub made_with: BTreeMap<String, String>,
 }
 
@@ -74,7 +74,7 @@ impl OnHost {
 /// A ConfigMap as it was read.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LiveConfigMap {
-    /// Changes with every change of the object: one that was changed since is not overwritten.
+    /// The resource version, which prevents overwriting an object that has changed since it was read.
     pub version: String,
     pub labels: Value,
     pub annotations: Value,
@@ -85,19 +85,19 @@ pub struct LiveConfigMap {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LiveNode {
     pub labels: BTreeMap<String, String>,
-    /// As the API has them: `key`, `value`, `effect`.
+    /// In API format: `key`, `value`, `effect`.
     pub taints: Vec<Value>,
-    /// The labels and taints that kk has given it; empty where it has noted none.
+    /// The labels and taints set by kk; empty if none are recorded.
     pub marks: String,
 }
 
-/// The script that asks a control plane by its own API server; [`parse`] reads what it prints.
+/// Returns the script that queries a control plane's own API server; [`parse`] reads its output.
 pub fn script(cluster: &Cluster, host: &Host) -> String {
     let kubectl = format!("{KUBECTL} --server {}", api_server_url(cluster, host));
     format!("kk_kubectl={}\n{}", quote(&kubectl), include_str!("live.sh"))
 }
 
-/// Reads what the script printed; `None` where something is missing or is not what it should be.
+/// Parses the script's output; `None` if anything is missing or invalid.
 pub fn parse(text: &str) -> Option<LiveCluster> {
     let mut found: BTreeMap<&str, String> = BTreeMap::new();
     for line in text.lines().filter(|line| line.len() <= LONGEST) {
@@ -156,7 +156,7 @@ impl LiveCluster {
     /// Adds what was found on the hosts.
     pub fn with_hosts(mut self, facts: &BTreeMap<String, Facts>) -> Self {
         for (host, facts) in facts {
-            // Where the file has given the host another name since, the node is known by the former one.
+            // If the host was renamed in the cluster file, the node still has its old name.
             let names = [host, &facts.hostname].into_iter().filter(|_| facts.joined);
             let on_host = OnHost {
                 kubelet: facts.kubelet_settings.clone(),
@@ -175,7 +175,7 @@ impl LiveCluster {
         self.read(CLUSTER).unwrap_or_default()
     }
 
-    /// What the cluster file leaves open is as the cluster has it. Earlier releases of kk named the domain of Services as the cluster.
+    /// Fills unset cluster file fields with the cluster's current values. Earlier kk releases used the cluster name as the Service domain.
     pub fn settle(&self, cluster: &mut Cluster) {
         let kubernetes = &mut cluster.spec.kubernetes;
         if let (true, Some(domain)) =
@@ -192,7 +192,7 @@ impl LiveCluster {
         Some((name.to_owned(), port.to_owned()))
     }
 
-    /// The network plugin, as the cluster file calls it; `None` where there is none yet.
+    /// Returns the network plugin by its cluster file name; `None` if none is installed yet.
     pub fn plugin(&self) -> Option<String> {
         let found = NetworkPlugin::ALL.iter().copied().find(|plugin| self.has(*plugin));
         let other = || self.hosts.values().any(|host| host.network).then_some(NetworkPlugin::None);
@@ -202,17 +202,17 @@ impl LiveCluster {
     fn has(&self, plugin: NetworkPlugin) -> bool {
         match plugin {
             NetworkPlugin::Flannel => self.flannel.is_some(),
-            // Others may work on top of flannel.
+            // Other plugins may run on top of flannel.
             NetworkPlugin::Calico => self.flannel.is_none() && self.calico.is_some(),
             NetworkPlugin::Cilium => {
                 self.flannel.is_none() && self.calico.is_none() && self.releases.contains(Implied::Cilium.name())
             }
-            // kk does not install these, so it knows them by files of theirs alone.
+            // kk does not install these, so it detects them only by their files.
             NetworkPlugin::None | NetworkPlugin::KubeOvn | NetworkPlugin::Hybridnet => false,
         }
     }
 
-    /// The document at this place; `None` where there is none that can be read.
+    /// Parses the document at this location; `None` if it is missing or invalid.
     pub fn read(&self, place: ConfigMapDocument) -> Option<Value> {
         let text = self.maps.get(place.map)?.data.get(place.key)?;
         serde_saphyr::from_str::<Map<String, Value>>(text).ok().map(Value::Object)

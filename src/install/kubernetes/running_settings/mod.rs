@@ -1,9 +1,9 @@
-//! The settings of a running cluster, brought to what the cluster file says.
+//! Reconciles the settings of a running cluster with the cluster file.
 //!
-//! The objects in which kubeadm keeps them are read before a plan is made ([`LiveCluster`]). What differs is made pure: documents are
-//! edited here, and written back as they were read, so that nobody's change is overwritten. Programs get new settings one host
-//! after the other; where one does not run well with them, it gets the former ones back, and the run ends. The cluster's own
-//! records follow last, as hosts that join later are configured from them.
+//! The objects in which kubeadm stores them are read before planning ([`LiveCluster`]). The differences are computed without I/O: documents
+//! are edited here and written back against the version that was read, so concurrent changes are not overwritten. Services get new settings
+//! one host at a time; if one becomes unhealthy, it is rolled back and the run ends. The cluster's stored configuration is updated last,
+//! because hosts that join later are configured from it.
 
 mod control_plane;
 mod document;
@@ -27,7 +27,7 @@ pub use kubelet::{RESOLVED, run as kubelet};
 pub use live::{LiveCluster, LiveConfigMap, LiveNode, OnHost, parse, script};
 pub use node::mark;
 
-/// What a running cluster's documents are to say.
+/// The desired documents of a running cluster.
 #[derive(Clone, Debug)]
 pub struct WantedSettings {
     /// kubeadm's ClusterConfiguration.
@@ -36,7 +36,7 @@ pub struct WantedSettings {
     pub kube_proxy: Value,
 }
 
-/// The documents as the cluster file wants them. Releases are left to upgrades.
+/// Returns the documents that the cluster file specifies. Versions change only in upgrades.
 pub fn wanted(inputs: &Inputs, live: &LiveCluster) -> Result<WantedSettings, InstallError> {
     let mut cluster = kubeadm::cluster(inputs)?;
     if let Some(cluster) = cluster.as_object_mut() {
@@ -49,7 +49,7 @@ pub fn wanted(inputs: &Inputs, live: &LiveCluster) -> Result<WantedSettings, Ins
     });
     let kubelet = document::with(&default("KubeletConfiguration"), &dns);
     let mut cluster = document::with(&live.record(), &cluster);
-    // Of a cluster that was taken over; kubeadm takes one of both.
+    // Left over from an adopted cluster; kubeadm accepts only one of `local` and `external`.
     if let Some(etcd) = cluster.get_mut("etcd").and_then(Value::as_object_mut) {
         etcd.remove("local");
     }
@@ -61,7 +61,7 @@ pub fn wanted(inputs: &Inputs, live: &LiveCluster) -> Result<WantedSettings, Ins
     })
 }
 
-/// The cluster's ClusterConfiguration with the members of etcd and the names of hosts that there are, and all else as it is.
+/// Returns the cluster's ClusterConfiguration with only the etcd members and host names updated.
 pub fn with_hosts(cluster: &Cluster, live: &LiveCluster) -> Value {
     let hosts = json!({
         "etcd": { "external": { "endpoints": etcd::endpoints(cluster) } },
@@ -70,7 +70,7 @@ pub fn with_hosts(cluster: &Cluster, live: &LiveCluster) -> Value {
     document::with(&live.record(), &hosts)
 }
 
-/// kubeadm's records say so too, from which hosts that join later are configured; nothing where they do.
+/// Updates kubeadm's stored configuration, which is used for hosts that join later; `None` if it is up to date.
 pub fn records(live: &LiveCluster, cluster: &Value, kubelet: Option<&Value>) -> Result<Option<Step>, InstallError> {
     let mut parts: Vec<Part> = live::CLUSTER.write(live, cluster)?.into_iter().collect();
     if let Some(kubelet) = kubelet {
@@ -80,15 +80,15 @@ pub fn records(live: &LiveCluster, cluster: &Value, kubelet: Option<&Value>) -> 
     Ok((!parts.is_empty()).then(|| Step::new("kubernetes/cluster-configuration", title, parts)))
 }
 
-/// CoreDNS answers at the address that kubelets give to pods. KubeKey has given it another one, and has removed the Service that kubeadm makes.
-/// Pods that run go on with the former address. `None` where kubelets name the usual one already.
+/// Exposes CoreDNS at the address that kubelets give to pods. KubeKey used another address and removed kubeadm's Service. Running pods keep
+/// the old address. `None` if the kubelets already use the standard one.
 pub fn dns_service(cluster: &Cluster, live: &LiveCluster) -> Option<Step> {
     let address = dns_address(&cluster.spec.network.kube_service_cidr)?;
     if live.read(live::KUBELET)?["clusterDNS"] == json!([address]) {
         return None;
     }
     let port = |name: &str, port: u16, protocol: &str| json!({ "name": name, "port": port, "protocol": protocol });
-    // As kubeadm has it (app/phases/addons/dns).
+    // The same Service as kubeadm's (app/phases/addons/dns).
     let service = json!({
         "apiVersion": "v1",
         "kind": "Service",
@@ -135,7 +135,7 @@ mod tests {
             dns_service(&cluster, &LiveCluster { maps, ..LiveCluster::default() })
         };
         assert!(step(&usual).is_none());
-        // As KubeKey's nodes have it, with a cache of their own.
+        // The address on KubeKey nodes with a node-local DNS cache.
         let step = step("169.254.25.10").unwrap();
         let [Part::Command(command)] = step.parts.as_slice() else { panic!("one command") };
         assert!(command.input.as_ref().unwrap().expose().contains(&format!("\"clusterIP\":\"{usual}\"")));

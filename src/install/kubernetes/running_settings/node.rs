@@ -1,5 +1,5 @@
-//! Labels and taints of nodes. What the cluster file has given to a node is noted there, so that it goes when it leaves the file; what
-//! others have given to it stays.
+//! Node labels and taints. Those from the cluster file are recorded on the node, so that they can be removed when they leave the file.
+//! Those set by others are kept.
 
 use std::collections::BTreeMap;
 
@@ -13,11 +13,11 @@ use crate::host::{Step, quote};
 use crate::install::Inputs;
 use crate::install::kubernetes::KUBECTL;
 
-/// An annotation of nodes: what kk has given to them.
+/// The node annotation that lists the labels and taints set by kk.
 const MARKS: &str = "kk.dev/marks";
-/// kubeadm labels control planes alone.
+/// kubeadm labels only control planes.
 const WORKER: &str = "label:node-role.kubernetes.io/worker";
-/// What keeps pods away from a control plane that is no worker, as kubeadm does it.
+/// kubeadm's taint that keeps pods off a control plane that is not a worker.
 const CONTROL_PLANE: &str = "taint:node-role.kubernetes.io/control-plane:NoSchedule";
 
 /// Labels and taints: `label:KEY` or `taint:KEY:EFFECT`, and the value.
@@ -25,7 +25,7 @@ const CONTROL_PLANE: &str = "taint:node-role.kubernetes.io/control-plane:NoSched
 struct LabelsAndTaints(BTreeMap<String, String>);
 
 impl LabelsAndTaints {
-    /// What a node must have by the cluster file.
+    /// Returns those that the cluster file specifies for a node.
     fn of(cluster: &Cluster, host: &Host) -> Self {
         let is = |role| cluster.has_role(&host.name, role);
         let labels = host.labels.iter().map(|(key, value)| (format!("label:{key}"), value.clone()));
@@ -38,7 +38,7 @@ impl LabelsAndTaints {
         Self(marks)
     }
 
-    /// What a node has.
+    /// Returns those that a node currently has.
     fn found(node: &LiveNode) -> Self {
         let labels = node.labels.iter().map(|(key, value)| (format!("label:{key}"), value.clone()));
         let taints = node.taints.iter().map(|taint| {
@@ -48,19 +48,19 @@ impl LabelsAndTaints {
         Self(labels.chain(taints).collect())
     }
 
-    /// How they are noted on the node.
+    /// Returns the value of the annotation.
     fn noted(&self) -> String {
         self.0.keys().map(String::as_str).collect::<Vec<_>>().join(",")
     }
 
-    /// Of what a node has that which kk gave to it and does not any more.
+    /// Returns those on the node that kk set and that are no longer wanted.
     fn left<'a>(&self, found: &'a Self, noted: &str) -> Vec<(&'a String, &'a String)> {
         let is_ours = |name: &str| name == WORKER || name == CONTROL_PLANE || noted.split(',').any(|one| one == name);
         found.0.iter().filter(|(name, _)| is_ours(name) && !self.0.contains_key(*name)).collect()
     }
 }
 
-/// Nodes have the labels and taints of the cluster file; nothing where they do.
+/// Applies the cluster file's labels and taints to the nodes; `None` if they already match.
 pub fn mark(inputs: &Inputs) -> Option<Step> {
     let (mut lines, mut now, mut then) = (String::new(), String::new(), String::new());
     for host in inputs.cluster.nodes() {
@@ -91,7 +91,7 @@ pub fn mark(inputs: &Inputs) -> Option<Step> {
     Some(Step::new("nodes/marks", "Label and taint nodes", vec![part]))
 }
 
-/// A node as the script reads it.
+/// Formats a node as an input line for the script.
 fn line(host: &Host, wanted: &LabelsAndTaints, left: &[(&String, &String)]) -> String {
     let mut labels = Map::new();
     let mut taints = Vec::new();
@@ -109,7 +109,7 @@ fn line(host: &Host, wanted: &LabelsAndTaints, left: &[(&String, &String)]) -> S
     }
     let must = wanted.0.iter().map(|(name, value)| format!("{name}={value}"));
     let must: Vec<String> = must.chain([format!("marks:{}", wanted.noted())]).collect();
-    // No field is empty: a shell would pass it over.
+    // No field may be empty, because the shell would skip it.
     let gone: Vec<&str> = left.iter().map(|(name, _)| name.as_str()).chain(["-"]).collect();
     let patch = json!({ "metadata": { "labels": labels, "annotations": { MARKS: wanted.noted() } } });
     format!("{}\t{}\t{}\t{patch}\t{}\n", host.name, must.join(" "), gone.join(" "), taints.join(" "))

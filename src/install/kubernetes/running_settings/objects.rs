@@ -1,5 +1,5 @@
-//! Objects of a running cluster, replaced as they were read: where somebody has changed one since, nothing is overwritten, and the
-//! next run starts from what is there then.
+//! Replaces objects of a running cluster using the resource version that was read. An object that has changed since is not overwritten, and
+//! the next run starts from its new state.
 
 use serde_json::{Value, json};
 
@@ -11,7 +11,7 @@ use crate::install::InstallError;
 use crate::install::kubernetes::KUBECTL;
 
 impl ConfigMapDocument {
-    /// Puts `wanted` in the place of what stands there; nothing where both say the same.
+    /// Replaces the document with `wanted`; `None` if both are equivalent.
     pub fn write(self, live: &LiveCluster, wanted: &Value) -> Result<Option<Part>, InstallError> {
         let (Some(map), Some(now)) = (live.maps.get(self.map), live.read(self)) else { return Ok(None) };
         if document::same(&now, wanted) {
@@ -40,7 +40,7 @@ impl ConfigMapDocument {
         })
     }
 
-    /// `settings`: what the text was made of.
+    /// `settings` are the inputs from which the text was generated.
     fn replace(self, map: &LiveConfigMap, text: &str, settings: &[&Value]) -> Part {
         let Self { map: name, key } = self;
         let object = self.object(map, text);
