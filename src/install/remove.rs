@@ -1,4 +1,4 @@
-//! Undoing an installation: what kk put on hosts, and nothing else.
+//! Uninstallation: removes what kk put on hosts, and nothing else.
 
 use super::concern::ConcernHosts;
 use super::concerns::{self, data_folders, leaves};
@@ -12,22 +12,22 @@ const END_CONTAINERS: &str = include_str!("end_containers.sh");
 
 /// Stops the kubelet and every pod, then the runtime, and removes them with their data.
 pub fn kubernetes(cluster: &Cluster) -> Step {
-    // What kk remembers of the node first: a host that is cleaned halfway has not joined.
+    // Delete kk's record of the node first, so that a partly cleaned host does not count as joined.
     let mut parts = vec![Part::Absent(Absent { path: "/var/lib/kk/kubernetes".into() })];
     parts.extend(super::kubernetes::no_timer());
     parts.extend([
         Part::stopped("kubelet.service"),
         virtual_servers(),
         tables(),
-        // A plugin such as Calico asks the API before it gives up a pod's network, and the API may have gone: then the pod's sandbox
-        // stays, and ends with the containers below.
+        // A plugin such as Calico queries the API before it releases a pod's network, and the API may be gone. The pod's sandbox then
+        // remains, and is stopped with the containers below.
         Part::command(
             "Stop all pods",
             "! systemctl is-active --quiet containerd.service || [ -z \"$(crictl ps -q 2>/dev/null)\" ]",
             "for pod in $(crictl pods -q); do crictl stopp \"$pod\" >/dev/null 2>&1 || :; crictl rmp -f \"$pod\" >/dev/null 2>&1 || :; done",
         ),
     ]);
-    // The last one first. Where there is none of them, nothing happens.
+    // Stop in reverse order. Services that do not exist are skipped.
     parts.extend(runtime::docker::SERVICES.iter().rev().map(|name| Part::stopped(format!("{name}.service"))));
     let end_containers = |call: &str| {
         let data = quote((runtime::docker::DATA.path)(cluster).trim_end_matches('/'));
@@ -45,7 +45,7 @@ pub fn kubernetes(cluster: &Cluster) -> Step {
         network(cluster),
     ]);
     parts.extend(endpoint::address_gone(cluster));
-    // Whose data it is shows in the runtime's settings, where an earlier kk has left no mark.
+    // If an earlier kk left no mark, the runtime's configuration shows whose data it is.
     parts.extend(emptied(cluster, ConcernHosts::Nodes));
     parts.extend(absent(&leaves(ConcernHosts::Nodes, |concern| concern.leaves.paths)));
     parts.push(Part::command(
@@ -56,14 +56,14 @@ pub fn kubernetes(cluster: &Cluster) -> Step {
     Step::new("remove/kubernetes", "Remove Kubernetes and containerd", parts)
 }
 
-/// Stops the kubelet: one that is started again makes itself a node again.
+/// Stops the kubelet, which would otherwise register its node again after a restart.
 pub fn kubelet() -> Step {
-    // A create that follows where this was cut off takes the host for one that joined halfway, and lets it join again.
+    // If this is interrupted, a later create treats the host as partly joined and joins it again.
     let forgotten = Part::Absent(Absent { path: super::kubernetes::JOINED.into() });
     Step::new("remove/kubelet", "Stop the kubelet", vec![forgotten, Part::stopped("kubelet.service")])
 }
 
-/// Stops etcd and its timer, and removes it with its data; snapshots stay unless `all` says so.
+/// Stops etcd and its timer, and removes it with its data. Snapshots are kept unless `all` is set.
 pub fn etcd(cluster: &Cluster, all: bool) -> Step {
     let settings = &cluster.spec.etcd;
     let mut parts =
@@ -80,7 +80,7 @@ pub fn etcd(cluster: &Cluster, all: bool) -> Step {
     Step::new("remove/etcd", "Remove etcd", parts)
 }
 
-/// The cluster's snapshots and nothing else: the directory may be one that others write to.
+/// Deletes only the cluster's snapshots, because the directory may be shared.
 fn snapshots(cluster: &Cluster) -> Part {
     let folder = quote(cluster.spec.etcd.backup_dir.trim_end_matches('/'));
     let files = format!("{folder}/{}", etcd::snapshots_pattern(cluster));
@@ -91,7 +91,7 @@ fn snapshots(cluster: &Cluster) -> Part {
     )
 }
 
-/// A directory that has the name which KubeKey gives it goes when it holds nothing any more; another one is somebody's own.
+/// Removes the directory if it is empty and has KubeKey's default name. Any other directory belongs to the user.
 fn emptied_of_kk(folder: &str, name: &str) -> Option<Part> {
     let folder = folder.trim_end_matches('/');
     folder.ends_with(name).then(|| {
@@ -106,13 +106,13 @@ fn emptied_of_kk(folder: &str, name: &str) -> Option<Part> {
     })
 }
 
-/// Stops the registry and removes it; `data`: with its images, accounts and settings.
+/// Stops and removes the registry; with `data`, also its images, accounts and settings.
 pub fn registry(cluster: &Cluster, data: bool) -> Step {
-    // The last of a host's services first: Harbor's containers are Docker's.
+    // Stop in reverse order, because Harbor's containers run in Docker.
     let services = concerns::services(ConcernHosts::Registry);
     let mut parts: Vec<Part> = services.iter().rev().map(|name| Part::stopped(format!("{name}.service"))).collect();
     parts.push(docker::no_network());
-    // Docker's directory holds the programs of a registry, and nothing of its own.
+    // Docker's directory contains only the registry's software, not its data.
     let folders =
         data_folders(ConcernHosts::Registry).into_iter().filter(|folder| data || folder.name == docker::DATA.name);
     parts.extend(folders.map(|folder| folders::emptied(cluster, folder)));
@@ -121,7 +121,7 @@ pub fn registry(cluster: &Cluster, data: bool) -> Step {
     Step::new("remove/registry", title, parts)
 }
 
-/// Takes kk's lines out of system files and forgets what kk remembered on the host.
+/// Removes kk's lines from system files, and kk's state from the host.
 pub fn system(cluster: &Cluster, host: &Host, all: bool) -> Step {
     let keeps_registry = !all && cluster.has_role(&host.name, Role::Registry);
     let block =
@@ -133,7 +133,7 @@ pub fn system(cluster: &Cluster, host: &Host, all: bool) -> Step {
     parts.extend((!keeps_registry).then(os::firewall::remove));
     parts.push(name_before());
     parts.extend([os::forgotten(), units_forgotten()]);
-    // What kk remembers of the registry stays as long as the registry does.
+    // kk's state for the registry is kept as long as the registry is.
     parts.push(unmark_clearing());
     if !keeps_registry {
         parts.push(Part::Absent(Absent { path: crate::install::os::STATE.into() }));
@@ -141,7 +141,7 @@ pub fn system(cluster: &Cluster, host: &Host, all: bool) -> Step {
     Step::new("remove/system", "Restore the settings of the operating system", parts)
 }
 
-/// systemd forgets the units whose files are gone: one that has failed would stay in `systemctl --failed` for ever.
+/// Makes systemd forget removed units. Otherwise a failed one would stay in `systemctl --failed` forever.
 fn units_forgotten() -> Part {
     let scopes = [ConcernHosts::Every, ConcernHosts::Nodes, ConcernHosts::Etcd, ConcernHosts::Registry];
     let paths = scopes.into_iter().flat_map(|scope| leaves(scope, |concern| concern.leaves.paths));
@@ -164,7 +164,7 @@ fn units_forgotten() -> Part {
     )
 }
 
-/// The host's old name: its own entry in `/etc/hosts` goes, and sudo waits long for a name that nothing resolves.
+/// Restores the original hostname. kk's `/etc/hosts` entry is removed, and sudo hangs on a hostname that does not resolve.
 fn name_before() -> Part {
     let file = crate::install::os::NAME_BEFORE;
     Part::command(
@@ -179,20 +179,20 @@ fn tables_of_nodes() -> String {
     tables.iter().map(|table| format!("table {table}")).collect::<Vec<_>>().join("\n")
 }
 
-/// The virtual servers of IPVS. Hosts rarely have ipvsadm, so kube-proxy removes them, while its container runs.
+/// Removes the IPVS virtual servers. Hosts rarely have ipvsadm, so kube-proxy does it while its container still runs.
 fn virtual_servers() -> Part {
     let script = |call: &str| format!("{}{call}", include_str!("remove_tables.sh"));
     Part::command("Remove the virtual servers of IPVS", script("kk_servers_are_gone"), script("kk_remove_servers"))
 }
 
-/// Tables of nftables, while the pods run that can remove them.
+/// Removes the nftables tables while the pods that can do so still run.
 fn tables() -> Part {
     let script =
         |call: &str| format!("kk_tables={}\n{}{call}", quote(&tables_of_nodes()), include_str!("remove_tables.sh"));
     Part::command("Remove tables of nftables", script("kk_tables_are_gone"), script("kk_remove_tables"))
 }
 
-/// Interfaces, chains and tables that a network plugin or kube-proxy has left.
+/// Removes the interfaces, chains and tables left by a network plugin or kube-proxy.
 fn network(cluster: &Cluster) -> Part {
     let script = |call: &str| {
         format!(
@@ -209,7 +209,7 @@ fn network(cluster: &Cluster) -> Part {
     Part::command("Remove the pods' network", script("kk_network_is_gone"), script("kk_remove_network"))
 }
 
-/// The data of what hosts of this scope may have run.
+/// Empties the data directories of everything that hosts of this scope may have run.
 fn emptied(cluster: &Cluster, scope: ConcernHosts) -> impl Iterator<Item = Part> {
     data_folders(scope).into_iter().map(|data| folders::emptied(cluster, data))
 }
@@ -218,17 +218,17 @@ fn absent(paths: &[&str]) -> Vec<Part> {
     paths.iter().map(|path| Part::Absent(Absent { path: (*path).into() })).collect()
 }
 
-/// The file on a host that says that it is being cleared.
+/// The marker file on a host that is being cleaned.
 const MARK: &str = "/var/lib/kk/clearing";
 
-/// What a host has as long as a removal has something to take away there.
+/// Paths that exist as long as there is something to remove from a host.
 const SOMETHING: &str = "/etc/kubernetes /etc/etcd /etc/systemd/system/kubelet.service /etc/systemd/system/etcd.service \
                          /var/lib/kk/etcd /var/lib/kk/kubernetes";
 
-/// Notes on the host that this command clears it, before the first thing goes; a host on which there is nothing to clear is left as it is.
+/// Marks the host as being cleaned by this command, before anything is removed. A host with nothing to clean is not marked.
 ///
-/// Once etcd has begun to go, nothing but the end of the removal leads to a host that can be used again. An installation over what is left
-/// would find members that etcd does not know, and wait for them.
+/// Once the removal of etcd has begun, the host is unusable until the removal completes. An installation over the remains would find
+/// members that etcd does not know, and wait for them.
 pub fn mark_clearing(by: Clearing) -> Step {
     let word = by.word();
     let marked = Part::command(
@@ -239,7 +239,7 @@ pub fn mark_clearing(by: Clearing) -> Step {
     Step::new("remove/begun", "Record that the host is being cleared", vec![marked])
 }
 
-/// Takes the note of [`mark_clearing`] away: the host is clear.
+/// Removes the marker of [`mark_clearing`] once the host is clean.
 pub fn unmark_clearing() -> Part {
     Part::Absent(Absent { path: MARK.into() })
 }

@@ -1,4 +1,4 @@
-//! The page of `kk report`: its template can be replaced as those of hosts can.
+//! The page of `kk report`. Its template can be overridden like the templates for hosts.
 
 use super::concern::{Concern, NOTHING};
 use super::templates::embedded;
@@ -6,5 +6,5 @@ use super::templates::embedded;
 /// The template of the page that `kk report` writes.
 pub const PAGE: &str = "report.html";
 
-/// What is said of a cluster on paper. It has no share in any host.
+/// The concern of the cluster report, which installs nothing on any host.
 pub const REPORT: Concern = Concern { name: "report", templates: embedded!["report.html"], ..NOTHING };

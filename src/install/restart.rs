@@ -1,10 +1,10 @@
-//! Whether what runs began after the files that it has read were written, and starting it again where it did not.
+//! Restarts services that started before their files were last written.
 
 use std::time::Duration;
 
 use crate::host::part::Part;
 
-/// Shell text that succeeds if `kk_began` (seconds since 1970) is not before any of the files was written.
+/// Returns shell code that succeeds if none of the files is newer than `kk_began` (seconds since 1970).
 fn not_before(files: &[&str]) -> String {
     let mut text = String::new();
     for file in files {
@@ -13,8 +13,8 @@ fn not_before(files: &[&str]) -> String {
     text
 }
 
-/// Shell text that takes back the time of files which a clock that was ahead has written: whatever begins now would never
-/// seem to have read them.
+/// Returns shell code that resets future modification times, left by a clock that was ahead. Otherwise no restart would ever count as newer
+/// than the files.
 fn written_by_now(files: &[&str]) -> String {
     let late = |file: &&str| {
         format!("[ ! -e {file} ] || [ \"$(stat -L -c %Y {file})\" -le \"$(date +%s)\" ] || touch {file}\n")
@@ -22,7 +22,7 @@ fn written_by_now(files: &[&str]) -> String {
     files.iter().map(late).collect()
 }
 
-/// Shell text that puts into `kk_began` when the main process of an active unit began, or fails.
+/// Returns shell code that sets `kk_began` to the start time of an active unit's main process, or fails.
 pub(super) fn unit_began(unit: &str) -> String {
     format!(
         "systemctl is-active --quiet {unit} || exit 1\n\
@@ -31,7 +31,7 @@ pub(super) fn unit_began(unit: &str) -> String {
     )
 }
 
-/// Shell text that prints when the running container of a static pod began.
+/// Returns shell code that prints the start time of a static pod's running container.
 fn container_began(name: &str) -> String {
     format!(
         "kk_id=$(crictl ps -q --state running --name '^{name}$' | head -n 1)\n\
@@ -41,12 +41,12 @@ fn container_began(name: &str) -> String {
     )
 }
 
-/// A unit that has read these files as they are now.
+/// Restarts a unit unless it started after these files were last written.
 pub(super) fn restart_unit(unit: &str, files: &[&str]) -> Part {
     Part::command(
         format!("Restart {} if it started before its certificate was written", unit.trim_end_matches(".service")),
         format!("{}{}", unit_began(unit), not_before(files)),
-        // A service that does not come up at once, because others do not yet either, may do so within the time for it.
+        // A service that fails at first because others are not up yet may still start within the timeout.
         format!(
             "{}systemctl reset-failed {unit} 2>/dev/null || :\n\
                  timeout 180 systemctl restart {unit} || echo \"systemctl restart {unit} ended with status $?\" >&2",
@@ -56,10 +56,10 @@ pub(super) fn restart_unit(unit: &str, files: &[&str]) -> Part {
     .settling(Duration::from_secs(60))
 }
 
-/// A static pod whose container has read these files as they are now.
+/// Restarts a static pod's container unless it started after these files were last written.
 ///
-/// The kubelet starts what was stopped. It waits before it starts a container that has ended lately, 10 s at first and up to
-/// five minutes, and it forgets that when it begins again.
+/// The kubelet restarts stopped containers, with a back-off of 10 s to five minutes for those that exited recently. Restarting the kubelet
+/// resets the back-off.
 pub(super) fn restart_container(name: &str, files: &[&str]) -> Part {
     Part::command(
         format!("Restart {name} if it started before its certificates were written"),
@@ -73,7 +73,7 @@ pub(super) fn restart_container(name: &str, files: &[&str]) -> Part {
 mod tests {
     use std::process::Command;
 
-    /// What is done to a static pod whose containers run since these dates.
+    /// Returns the actions taken on a static pod whose containers started at these times.
     fn done_to(began: &[&str]) -> String {
         let ids: Vec<String> = (0..began.len()).map(|id| id.to_string()).collect();
         let dates: String =

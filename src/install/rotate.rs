@@ -1,5 +1,4 @@
-//! Another authority in the place of one that hosts trust: what each pass of a rotation puts on them. What authorities
-//! sign is recreated as [`super::renew`] does it.
+//! CA rotation on hosts: what each pass writes to them. Certificates signed by the CAs are reissued as in [`super::renew`].
 
 use std::time::Duration;
 
@@ -17,31 +16,31 @@ use crate::host::{Step, quote};
 
 const PKI: &str = "/etc/kubernetes/pki";
 const KUBELET_CONF: &str = "/etc/kubernetes/kubelet.conf";
-/// Kubeconfigs of control planes, which kubeadm makes.
+/// The control plane kubeconfigs that kubeadm generates.
 const CONFS: &str = "/etc/kubernetes/admin.conf /etc/kubernetes/super-admin.conf \
                      /etc/kubernetes/controller-manager.conf /etc/kubernetes/scheduler.conf";
-/// The one certificate that the controller manager signs with: it takes no file with two of them
-/// (pkg/controller/certificates/signer/ca_provider.go), as `ca.crt` is while two authorities are trusted.
+/// The controller manager's signing certificate. It rejects a file with two certificates
+/// (pkg/controller/certificates/signer/ca_provider.go), which `ca.crt` has while two CAs are trusted.
 const SIGNING: &str = "/etc/kubernetes/pki/kk-signing-ca.crt";
-/// What it signs with otherwise, as kubeadm tells it.
+/// The signing certificate that kubeadm configures by default.
 const USUAL_SIGNING: &str = "/etc/kubernetes/pki/ca.crt";
-/// On templates of pods: a digest of the authorities that pods trusted when they began.
+/// The pod template annotation with a digest of the CAs that the pods trusted at startup.
 const TRUSTED: &str = "kk.dev/trusted-authorities";
-/// Namespaces of what belongs to the cluster itself.
+/// Matches the cluster's system namespaces.
 const SYSTEM: &str = "^(kube-.*|calico-.*|tigera-.*|cilium.*)$";
 
 /// One pass of a rotation.
 pub struct RotationPass<'a> {
     pub cluster: &'a Cluster,
     pub rotation: &'a Rotation,
-    /// As the pass has them.
+    /// The keys for this pass.
     pub keys: &'a Keys,
-    /// Pods that are not the cluster's own are left alone.
+    /// Do not restart pods outside the system namespaces.
     pub leave_workloads: bool,
 }
 
 impl RotationPass<'_> {
-    /// Whether this authority is replaced.
+    /// Whether this CA is being rotated.
     pub fn has(&self, authority: Authority) -> bool {
         self.rotation.authorities.contains(&authority)
     }
@@ -54,16 +53,16 @@ impl RotationPass<'_> {
         self.is(host, Role::ControlPlane) || self.is(host, Role::Worker)
     }
 
-    /// As it stands in kubeconfigs.
+    /// Returns the Kubernetes CA in the encoding used in kubeconfigs.
     fn kubernetes_ca(&self) -> String {
         BASE64.encode(&self.keys.kubernetes_ca.certificate)
     }
 }
 
-/// The controller manager signs with one certificate. Comes before `ca.crt` gets a second one.
+/// Makes the controller manager sign with a single-certificate file. Runs before `ca.crt` gets a second certificate.
 ///
-/// In the second pass the file gets the new one beside the new key, and not before: a controller manager does not begin
-/// with a certificate and a key that do not belong together.
+/// The file gets the new certificate only in the second pass, together with the new key, because a controller manager does not start with a
+/// mismatched certificate and key.
 pub fn sign_with_one(turn: &RotationPass) -> Step {
     let mut parts = vec![signing_with(SIGNING)];
     if turn.rotation.pass == Pass::Trust {
@@ -72,7 +71,7 @@ pub fn sign_with_one(turn: &RotationPass) -> Step {
     Step::new("rotate/signing", "Set the signing CA of the controller manager", parts)
 }
 
-/// It signs with `ca.crt`, as kubeadm has it. Comes when that has one certificate again.
+/// Makes the controller manager sign with `ca.crt` again, as kubeadm configures it. Runs once that file has a single certificate.
 pub fn sign_as_usual() -> Step {
     let parts = vec![signing_with(USUAL_SIGNING), Part::Absent(Absent { path: SIGNING.into() })];
     Step::new("rotate/signing", "Reset the signing CA of the controller manager", parts)
@@ -82,7 +81,7 @@ fn signing_file(turn: &RotationPass) -> Part {
     Part::file(SIGNING, first(&turn.keys.kubernetes_ca.certificate))
 }
 
-/// Whoever has told it to sign with a file of their own is left to it.
+/// Sets the signing certificate, unless the user has configured a custom file.
 fn signing_with(file: &str) -> Part {
     let (manifest, flag) = ("/etc/kubernetes/manifests/kube-controller-manager.yaml", "--cluster-signing-cert-file");
     let part = Part::command(
@@ -91,7 +90,7 @@ fn signing_with(file: &str) -> Part {
             "grep -qxE ' *- {flag}=({USUAL_SIGNING}|{SIGNING})' {manifest} || exit 0\n\
              grep -qx ' *- {flag}={file}' {manifest} && pgrep -f '^kube-controller-manager .*{flag}={file}( |$)' >/dev/null"
         ),
-        // Beside its place and then renamed: the kubelet reads the directory at any time.
+        // Write outside the manifest directory, then rename: the kubelet may read the directory at any time.
         format!(
             "umask 077\nsed 's|^\\( *- {flag}=\\).*|\\1{file}|' {manifest} >/etc/kubernetes/kk-controller-manager.yaml\n\
              mv -f /etc/kubernetes/kk-controller-manager.yaml {manifest}"
@@ -100,7 +99,7 @@ fn signing_with(file: &str) -> Part {
     part.settling(Duration::from_secs(180))
 }
 
-/// All files by which the host trusts, and the keys of authorities on control planes.
+/// Writes all trusted CA files on the host, and the CA keys on control planes.
 pub fn trust(turn: &RotationPass, host: &Host) -> Step {
     let (keys, control_plane, mut parts) = (turn.keys, turn.is(host, Role::ControlPlane), Vec::new());
     if turn.has(Authority::KubernetesCa) && turn.is_node(host) {
@@ -132,7 +131,7 @@ pub fn trust(turn: &RotationPass, host: &Host) -> Step {
     Step::new("rotate/trust", "Install the trusted CAs", parts)
 }
 
-/// The authorities in kubeconfigs; those that are not there are passed over.
+/// Updates the CAs in these kubeconfigs, skipping files that do not exist.
 fn kubeconfigs(turn: &RotationPass, files: &str) -> Part {
     let key = "certificate-authority-data:";
     let ca = turn.kubernetes_ca();
@@ -143,20 +142,19 @@ fn kubeconfigs(turn: &RotationPass, files: &str) -> Part {
     )
 }
 
-/// Comes after kubeadm: what it is to renew it finds by the file that was looked at, and it writes one authority into
-/// kubeconfigs, while API servers may show a certificate of the other.
+/// Runs after kubeadm's renewal, which detects what is due by comparing with the inspected file. kubeadm also writes only one CA into
+/// kubeconfigs, while API servers may present a certificate from the other.
 pub fn trust_in_kubeconfigs(turn: &RotationPass) -> Step {
     Step::new("rotate/kubeconfigs", "Write the CAs into kubeconfigs", vec![kubeconfigs(turn, CONFS)])
 }
 
-/// A kubelet that has read whom to trust.
+/// Restarts the kubelet so that it loads the trusted CAs.
 pub fn restart_kubelet() -> Step {
     let files = [KUBELET_CONF, "/etc/kubernetes/pki/ca.crt"];
     Step::new("rotate/kubelet", "Restart the kubelet", vec![restart::restart_unit("kubelet.service", &files)])
 }
 
-/// What the cluster itself tells of its authorities, and pods that began after it did. Empty for authorities of which the
-/// cluster tells nobody.
+/// Updates the CAs that the cluster publishes, and restarts pods that started earlier. Empty for CAs that the cluster does not publish.
 pub fn tell(turn: &RotationPass) -> Step {
     let mut parts = Vec::new();
     if turn.rotation.pass == Pass::Forget {
@@ -169,7 +167,7 @@ pub fn tell(turn: &RotationPass) -> Step {
     }
     if turn.has(Authority::KubernetesCa) {
         parts.extend([cluster_info(turn), published(turn)]);
-        // Between the first pass and the second, whom to trust stays the same.
+        // The trusted CAs do not change between the first and the second pass.
         if turn.rotation.pass != Pass::Sign {
             parts.extend(workloads(turn));
         }
@@ -177,7 +175,7 @@ pub fn tell(turn: &RotationPass) -> Step {
     Step::new("rotate/cluster", "Publish the CAs to pods", parts)
 }
 
-/// Whom aggregated API servers trust. API servers add theirs to what stands there, and take away only what has run out
+/// Removes the old CA from those that aggregated API servers trust. API servers only append their CAs, and remove only expired ones
 /// (pkg/controlplane/controller/clusterauthenticationtrust).
 fn forgotten_by_extensions(key: &str, certificate: &str) -> Part {
     let map = "-n kube-system configmap/extension-apiserver-authentication";
@@ -194,7 +192,7 @@ fn forgotten_by_extensions(key: &str, certificate: &str) -> Part {
     part.settling(Duration::from_secs(60))
 }
 
-/// What joining hosts read (`cluster-info`, kubeadm join); not there in a cluster that takes none.
+/// Updates `cluster-info`, which joining hosts read (kubeadm join). It does not exist in a cluster that accepts no joins.
 fn cluster_info(turn: &RotationPass) -> Part {
     let (map, key, ca) = ("-n kube-public configmap/cluster-info", "certificate-authority-data:", turn.kubernetes_ca());
     let file = "/run/kk/cluster-info.yaml";
@@ -211,7 +209,7 @@ fn cluster_info(turn: &RotationPass) -> Part {
     )
 }
 
-/// Pods find the authorities in a map of their namespace, which the controller manager keeps.
+/// Checks the ConfigMap in each namespace from which pods read the CAs; the controller manager maintains it.
 fn published(turn: &RotationPass) -> Part {
     let wanted: String = turn.keys.kubernetes_ca.certificate.lines().collect();
     Part::wait(
@@ -225,8 +223,8 @@ fn published(turn: &RotationPass) -> Part {
     )
 }
 
-/// Pods read the authorities when they begin, and few read them again: their workloads start them again, and are waited for.
-/// What does not do so by itself is passed over.
+/// Restarts workloads and waits for them, because pods load the CAs at startup and few reload them. Workloads that do not replace their
+/// pods automatically are skipped.
 fn workloads(turn: &RotationPass) -> Vec<Part> {
     let ca = &turn.keys.kubernetes_ca.certificate;
     let digest = Digest::of(ca.as_bytes()).hex();
@@ -258,7 +256,7 @@ fn workloads(turn: &RotationPass) -> Vec<Part> {
              {KUBECTL} -n \"$namespace\" patch \"$kind\" \"$name\" -p '{patch}' >/dev/null\ndone"
         ),
     );
-    // A DaemonSet goes from node to node.
+    // A DaemonSet rolls out one node at a time.
     let nodes = u64::try_from(turn.cluster.nodes().len()).unwrap_or(u64::MAX);
     let limit = Duration::from_secs(nodes.saturating_mul(20).saturating_add(600));
     let complaint = "is not healthy; kubectl shows why, and --leave-workloads skips it";

@@ -1,4 +1,4 @@
-//! Scripts of the user's: run on hosts once for each text that they have had.
+//! User scripts, which run on hosts once per version of their text.
 
 use std::time::Duration;
 
@@ -12,27 +12,27 @@ use crate::digest::Digest;
 use crate::host::part::{BundleFile, Directory, Part, PlacedFile};
 use crate::host::{Step, quote};
 
-/// How long a script may take.
+/// The timeout for a script.
 const PATIENCE: Duration = Duration::from_secs(3600);
 
-/// A script with the files that are beside it.
+/// A script with its accompanying files.
 #[derive(Clone, Debug)]
 pub struct PreparedScript {
-    /// Tells scripts apart that have one name: `postInstall-0`, `shop-preInstall-1`.
+    /// Distinguishes scripts with the same name: `postInstall-0`, `shop-preInstall-1`.
     pub id: String,
     pub script: CustomScript,
     pub materials: Vec<Material>,
 }
 
-/// A file beside a script.
+/// A file that accompanies a script.
 #[derive(Clone, Debug)]
 pub struct Material {
-    /// Without directories.
+    /// The file name, without directories.
     pub name: String,
     pub content: MaterialContent,
 }
 
-/// Where a file beside a script comes from.
+/// The source of a file that accompanies a script.
 #[derive(Clone, Debug)]
 pub enum MaterialContent {
     /// From the operator's machine.
@@ -41,13 +41,13 @@ pub enum MaterialContent {
     Entry(BundleFile),
 }
 
-/// A script has run with this text and these files.
+/// Runs a script unless it has already run with the same text and files.
 pub fn ran(prepared: &PreparedScript) -> Step {
     let PreparedScript { id, script, materials } = prepared;
     let folder = format!("{STATE}/scripts/{id}");
     let mut made_from = script.bash.clone();
     let mut parts = vec![Part::Directory(Directory { path: folder.clone(), mode: 0o700, owner: "root".into() })];
-    // It may have passwords in it.
+    // The script may contain passwords.
     parts.push(Part::secret_file(format!("{folder}/task.sh"), SecretString::from(script.bash.clone())));
     let mut unpacked = String::new();
     for Material { name, content } in materials {

@@ -1,8 +1,8 @@
 //! A route to Services on hosts that have no default route.
 //!
-//! The kernel looks for a route before the rules of kube-proxy see a packet. A sealed network often has no gateway. Programs of a host
-//! there, and pods in the network of the host, cannot reach a Service unless there is a route to its address, and network plugins ask
-//! the API by its Service. The route may lead over any interface, since no packet leaves the host with the address of a Service.
+//! The kernel looks up a route before kube-proxy's rules see a packet, and an isolated network often has no gateway. Without a route, host
+//! processes and host-network pods cannot reach a Service, yet network plugins reach the API through its Service. The route may use any
+//! interface, since no packet leaves the host with a Service address.
 
 use ipnet::IpNet;
 use serde_json::{Value, json};
@@ -14,16 +14,16 @@ use crate::digest::Digest;
 use crate::host::part::Part;
 use crate::host::quote;
 
-/// The unit that keeps the route: whoever configures the network of a host removes what others have added.
+/// The unit that maintains the route, because network managers remove routes that they did not add.
 pub const UNIT: &str = "kk-service-route.service";
-/// What it leaves on a host.
+/// The files installed on a host.
 pub const FILES: [&str; 2] = ["/etc/systemd/system/kk-service-route.service", "/usr/local/sbin/kk-service-route"];
-/// No host has this address. The kernel answers for it to a pod, but only where it has a route there itself.
+/// No host has this address. The kernel answers a pod's requests for it, but only if the host has a route to it.
 const CALICO_GATEWAY: &str = "169.254.1.1/32";
-/// By which the kernel marks its routes (linux/rtnetlink.h, rtm_protocol): a number that no program of that list has.
+/// The protocol number that marks these routes (linux/rtnetlink.h, rtm_protocol); unassigned in that list.
 const PROTOCOL: u8 = 107;
 
-/// The unit, on nodes that need it. It stays where it was installed, and does nothing as long as there is another route.
+/// Installs the unit on nodes that need it. Once installed it stays, and does nothing while another route exists.
 pub fn parts(inputs: &Inputs, host: &Host) -> Result<Vec<Part>, InstallError> {
     let found = inputs.found(host)?;
     let routes = routes(inputs.cluster, host);
@@ -38,7 +38,7 @@ pub fn parts(inputs: &Inputs, host: &Host) -> Result<Vec<Part>, InstallError> {
     let values: Vec<Value> = routes
         .iter()
         .map(|(range, address)| {
-            // The API's, which is the first; or the one address that there is.
+            // The API's address, which is the first in the range, or the only address.
             let probe = service_address(*range, u32::from(range.prefix_len() < range.max_prefix_len()));
             json!({ "family": family(*range), "range": range.to_string(), "address": address, "probe": probe })
         })
@@ -49,7 +49,7 @@ pub fn parts(inputs: &Inputs, host: &Host) -> Result<Vec<Part>, InstallError> {
     Ok(vec![Part::script(FILES[1], script), Part::file(FILES[0], unit), Part::service(UNIT, version.hex())])
 }
 
-/// Neither the unit nor its routes are there.
+/// Removes the unit and its routes.
 pub fn gone(cluster: &Cluster) -> Vec<Part> {
     let ranges: Vec<IpNet> = ranges(cluster).collect();
     let each = |verb: &str| {
@@ -70,14 +70,14 @@ fn family(range: IpNet) -> &'static str {
     if matches!(range, IpNet::V4(_)) { "-4" } else { "-6" }
 }
 
-/// Those of Services, and the gateway that Calico gives to pods.
+/// Returns the Service ranges, and the gateway that Calico gives to pods.
 fn ranges(cluster: &Cluster) -> impl Iterator<Item = IpNet> + '_ {
     let network = &cluster.spec.network;
     let gateway = (network.plugin == NetworkPlugin::Calico).then_some(CALICO_GATEWAY);
     network.kube_service_cidr.split(',').chain(gateway).filter_map(|range| range.trim().parse().ok())
 }
 
-/// The ranges of Services, each with the host's own address of its family.
+/// Returns the Service ranges, each with the host's own address of the same family.
 fn routes(cluster: &Cluster, host: &Host) -> Vec<(IpNet, String)> {
     let own = |range: IpNet| match range {
         IpNet::V4(_) => Some((range, host.internal_ipv4().to_owned())),

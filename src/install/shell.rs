@@ -1,10 +1,10 @@
-//! Scripts for hosts that stand in files of their own: what they are given stands before them.
+//! Helpers for host scripts that are kept in separate files, with their inputs prepended.
 
 use std::fmt::Write as _;
 
 use crate::host::QuotedWord;
 
-/// Lines that set variables of the shell: `("node", "node4")` is `kk_node='node4'`.
+/// Returns shell variable assignments: `("node", "node4")` becomes `kk_node='node4'`.
 pub fn values(values: &[(&str, &str)]) -> String {
     let mut lines = String::new();
     for (name, value) in values {
@@ -13,13 +13,13 @@ pub fn values(values: &[(&str, &str)]) -> String {
     lines
 }
 
-/// A function of the shell: `("etcdctl", "etcdctl --cacert …")` is `kk_etcdctl`, which takes further arguments. `command` is
-/// text of the shell.
+/// Defines a shell function: `("etcdctl", "etcdctl --cacert …")` becomes `kk_etcdctl`, which takes further arguments. `command` is shell
+/// code.
 pub fn function(name: &str, command: &str) -> String {
     format!("kk_{name}() {{ {command} \"$@\"; }}\n")
 }
 
-/// A text of the shell that is run again for half a minute where it fails at once.
+/// Wraps shell code so that it is retried for 30 seconds if it fails immediately.
 pub fn patiently(text: &str) -> String {
     format!("kk_task() {{\n{text}\n}}\n{}", include_str!("patiently.sh"))
 }
@@ -43,7 +43,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("tries");
         let text = format!("echo x >> {0}\n[ $(wc -l < {0}) -ge 2 ]\necho done >> {0}", file.display());
-        // The pause is not what is tested.
+        // Skip the delay, which is not under test.
         let script = patiently(&text).replace("sleep 5", ":");
         let status = Command::new("sh").args(["-e", "-c", &script]).status().unwrap();
         assert!(status.success());

@@ -1,4 +1,4 @@
-//! From names to entries of the bundle.
+//! Looks up bundle entries by name.
 
 use super::{Inputs, InstallError};
 use crate::bundle::Inventory;
@@ -19,7 +19,7 @@ impl Inputs<'_> {
         found.ok_or_else(|| InstallError::MissingComponent { component: name.into(), arch: arch.clone() })
     }
 
-    /// The bytes of a component for a host.
+    /// Returns the bundle file of a component for a host.
     pub fn source(&self, name: &str, host: &Host) -> Result<BundleFile, InstallError> {
         Ok(source_of(self.component(name, host)?))
     }
@@ -33,21 +33,20 @@ impl Inputs<'_> {
         })
     }
 
-    /// The bundle's image in a repository of which each release has a tag of its own, such as `registry.k8s.io/pause`.
+    /// Returns the bundle's image from a repository that has one tag per Kubernetes release, such as `registry.k8s.io/pause`.
     pub fn image_of_release(&self, repository: &str) -> Result<&str, InstallError> {
         image_of_release(self.inventory, repository, &self.cluster.spec.kubernetes.version)
             .ok_or_else(|| InstallError::MissingImage { reference: format!("{repository}:…") })
     }
 
-    /// The tag of the bundle's only image in this repository, such as `ghcr.io/flannel-io/flannel`. Where there are
-    /// several, the highest.
+    /// Returns the tag of the bundle's image in this repository, such as `ghcr.io/flannel-io/flannel`; the highest if there are several.
     pub fn image_in(&self, repository: &str) -> Result<&str, InstallError> {
         image_in(self.inventory, repository)
             .ok_or_else(|| InstallError::MissingImage { reference: format!("{repository}:…") })
     }
 }
 
-/// The bundle's image in this repository; of several the highest, as versions are compared.
+/// Returns the bundle's image in this repository; the highest version if there are several.
 pub fn image_in<'a>(inventory: &'a Inventory, repository: &str) -> Option<&'a str> {
     let tag = |reference: &'a str| {
         let (name, tag, digest) = reference::split(reference);
@@ -59,8 +58,8 @@ pub fn image_in<'a>(inventory: &'a Inventory, repository: &str) -> Option<&'a st
         .map(|(_, reference)| reference)
 }
 
-/// The image of a repository of which each release of Kubernetes has a tag of its own. A bundle for an upgrade over
-/// several releases holds one for each, and its inventory says which of them goes with which.
+/// Returns the image from a repository that has one tag per Kubernetes release. A bundle for a multi-version upgrade contains one for each
+/// release, and its inventory records which.
 pub fn image_of_release<'a>(inventory: &'a Inventory, repository: &str, kubernetes: &str) -> Option<&'a str> {
     let of_repository = |image: &String| reference::split(image).0 == repository;
     let named = match inventory.release_of(kubernetes) {
@@ -71,8 +70,8 @@ pub fn image_of_release<'a>(inventory: &'a Inventory, repository: &str, kubernet
     image.map(|image| image.reference.as_str()).or_else(|| image_in(inventory, repository))
 }
 
-/// Minor of Kubernetes, tag of the sandbox image and of CoreDNS, as the first exports packed them. Their inventories do not say what goes
-/// with a release. The table is complete: later exports record it.
+/// The Kubernetes minor version, sandbox image tag and CoreDNS tag in the earliest exports, whose inventories do not record this mapping.
+/// The table is complete, because later exports record it.
 const OF_EARLIER_EXPORTS: [(&str, &str, &str); 6] = [
     ("1.31", "3.10", "v1.11.3"),
     ("1.32", "3.10", "v1.11.3"),
@@ -89,17 +88,17 @@ fn of_earlier_export(kubernetes: &str) -> impl Iterator<Item = String> {
     })
 }
 
-/// Kubernetes' own binaries are wanted in the cluster file's version, all else in the bundle's.
+/// Kubernetes binaries must match the cluster file's version; everything else uses the bundle's version.
 fn kubernetes_version<'a>(component: &str, version: &'a str) -> Option<&'a str> {
     (matches!(component, "kubeadm" | "kubelet" | "kubectl") && !version.is_empty()).then_some(version)
 }
 
-/// The bytes of a component.
+/// Returns the bundle file of a component.
 pub(super) fn source_of(component: &Component) -> BundleFile {
     source_of_entry(&component.entry)
 }
 
-/// The bytes of any entry.
+/// Returns the bundle file of an entry.
 pub fn source_of_entry(entry: &Entry) -> BundleFile {
     BundleFile { path: entry.path.clone(), sha256: entry.sha256, size: entry.size }
 }
@@ -112,7 +111,7 @@ mod tests {
 
     const PAUSE: &str = "registry.k8s.io/pause";
 
-    /// A bundle for an upgrade: two releases, each with its own sandbox.
+    /// An upgrade bundle with two releases, each with its own sandbox image.
     fn two_releases(recorded: bool) -> Inventory {
         let mut inventory = inventory();
         let mut image = inventory.images[0].clone();
@@ -121,7 +120,7 @@ mod tests {
             image.reference = format!("{PAUSE}:{tag}");
             inventory.images.push(image.clone());
         }
-        // Not what the built-in catalog says.
+        // Deliberately differs from the built-in catalog.
         let release = |version: &str, tag: &str| KubernetesNeeds {
             version: version.into(),
             images: vec![format!("{PAUSE}:{tag}")],
@@ -144,7 +143,7 @@ mod tests {
         let inventory = two_releases(false);
         assert_eq!(image_of_release(&inventory, PAUSE, "v1.33.13"), Some("registry.k8s.io/pause:3.10"));
         assert_eq!(image_of_release(&inventory, PAUSE, "v1.35.4"), Some("registry.k8s.io/pause:3.10.1"));
-        // Of a release that none of them knew, the highest.
+        // For an unknown release, the highest tag is used.
         assert_eq!(image_of_release(&inventory, PAUSE, "v1.30.1"), Some("registry.k8s.io/pause:3.99"));
     }
 }

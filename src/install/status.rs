@@ -1,10 +1,10 @@
-//! How a host is, in one round trip that changes nothing: services, disks, and what answers on it.
+//! Checks a host's health in one read-only round trip: services, disks and endpoints.
 
 use super::concerns;
 use crate::cluster::{Cluster, Host};
 use crate::printable;
 
-/// What was looked at, and how it is.
+/// The result of one health check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Symptom {
     /// `services`, `disk`, `control-plane`, `endpoint`, `etcd`, `nodes`, `addons`.
@@ -14,13 +14,13 @@ pub struct Symptom {
     pub detail: String,
 }
 
-/// The concerns that a host may speak of.
+/// The concerns that a host may report on.
 pub const CONCERNS: [&str; 7] = ["nodes", "control-plane", "endpoint", "etcd", "addons", "services", "disk"];
 
-/// More lines than any cluster has nodes, directories and services.
+/// The line limit, above the number of nodes, directories and services in any cluster.
 const MOST_LINES: usize = 20_000;
 
-/// A script that prints what [`parse`] reads.
+/// Returns the script whose output [`parse`] reads.
 pub fn script(cluster: &Cluster, host: &Host) -> String {
     let mut script = include_str!("status.sh").to_owned();
     let mut folders = vec!["/".to_owned(), "/var/log".to_owned()];
@@ -36,8 +36,7 @@ pub fn script(cluster: &Cluster, host: &Host) -> String {
     script
 }
 
-/// Reads what the script printed; `None` where it did not finish. Lines that mean nothing are passed over: a host
-/// may say anything.
+/// Parses the script's output; `None` if the script did not finish. The output is untrusted, so invalid lines are skipped.
 pub fn parse(answer: &str) -> Option<Vec<Symptom>> {
     let lines = || answer.lines().take(MOST_LINES);
     lines().any(|line| line == "end").then(|| {

@@ -1,5 +1,4 @@
-//! What a host is asked for when somebody elsewhere must understand what is wrong with it. Nothing is changed, and nothing is
-//! read that is a secret as a whole: no key, no kubeconfig, no Secret of Kubernetes.
+//! The diagnostics collected from a host for remote support. Read-only, and never reads keys, kubeconfigs or Kubernetes Secrets.
 
 use std::time::Duration;
 
@@ -9,27 +8,27 @@ use crate::cluster::{Cluster, Host};
 /// One file of the archive, and the commands that print it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SupportOutput {
-    /// Its path below the host's directory.
+    /// The path relative to the host's directory.
     pub path: String,
     pub script: String,
 }
 
-/// How long one piece may take.
+/// The timeout for one output.
 pub const LIMIT: Duration = Duration::from_secs(90);
 
-/// How long all pieces of a host may take: one on which every command hangs does not hold the others' archive.
+/// The timeout for all outputs of a host, so that a host where every command hangs does not delay the archive.
 pub const HOST_LIMIT: Duration = Duration::from_secs(300);
 
-/// Commands that print more than this many bytes are ended.
+/// Commands that print more than this many bytes are terminated.
 const LARGEST: usize = 64 << 20;
 
-/// How much of a piece is kept, in bytes: its end, where logs are newest. Below what a session takes.
+/// The number of bytes kept from the end of an output, where logs are newest. Below the output limit of a session.
 const KEPT: usize = 2 << 20;
 
-/// How far back logs go, in lines.
+/// The number of log lines to collect.
 const LINES: usize = 5000;
 
-/// All that a host with its roles has to tell.
+/// Returns all outputs to collect from a host, according to its roles.
 pub fn pieces(cluster: &Cluster, host: &Host) -> Vec<SupportOutput> {
     let mut pieces = Vec::new();
     for concern in concerns::on(cluster, host) {
@@ -39,7 +38,7 @@ pub fn pieces(cluster: &Cluster, host: &Host) -> Vec<SupportOutput> {
     pieces
 }
 
-/// How a service is, how it is set up, and what it wrote.
+/// Collects a service's status, configuration and log.
 fn log(service: &str) -> SupportOutput {
     piece(
         format!("logs/{service}.log"),
@@ -50,14 +49,14 @@ fn log(service: &str) -> SupportOutput {
     )
 }
 
-/// What a command complains of belongs to the answer; that it fails does not end the others.
+/// Error messages are part of the output, and a failing command does not stop the others.
 fn piece(path: impl Into<String>, commands: &str) -> SupportOutput {
     SupportOutput { path: path.into(), script: bounded(commands, LIMIT.as_secs() - 10) }
 }
 
-/// The end of all that the commands print, to standard error too, whether they end or are ended by time or by size.
+/// Wraps commands to return the tail of their stdout and stderr, whether they exit or hit the time or size limit.
 ///
-/// `timeout` ends the whole group of processes, so that none of them keeps the pipe open.
+/// `timeout` kills the whole process group, so that no process keeps the pipe open.
 fn bounded(commands: &str, seconds: u64) -> String {
     let commands = crate::host::quote(commands);
     format!(
@@ -80,7 +79,7 @@ mod tests {
         };
         assert_eq!(run("echo \"it's\" >&2; sleep 600", 1).await, "it's\n");
         assert_eq!(run("(while :; do sleep 1; done) & echo begun; wait", 1).await, "begun\n");
-        // Its own limit lies behind that of the script, so its size alone can end it in time.
+        // This timeout is longer than the script's, so only the size limit can stop the command in time.
         let endless = run("yes >&2", 600).await;
         assert!(endless.len() == KEPT && endless.ends_with("y\n"), "{}", endless.len());
     }

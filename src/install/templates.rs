@@ -1,7 +1,7 @@
-//! The files that are rendered: embedded at build, each replaceable by a file of the same name beside the cluster file.
+//! File templates, embedded at build time. A file with the same name next to the cluster file overrides one.
 //!
-//! Values are written by the form of the file, at the place where they stand: see [`form`]. So no template quotes a value, and
-//! none can forget to; one that has quotes around a value is as good.
+//! Values are escaped according to the file format and their position in it: see [`form`]. So templates need not quote values, and quoting
+//! one anyway also works.
 
 mod form;
 mod place;
@@ -20,10 +20,10 @@ use crate::host::printable;
 use form::TemplateFormat;
 use place::TemplateReader;
 
-/// A template by its name, with its built-in text.
+/// A template's name and built-in text.
 pub type BuiltInTemplate = (&'static str, &'static str);
 
-/// Templates of these names, embedded from the directory `templates`.
+/// Embeds the named templates from the directory `templates`.
 macro_rules! embedded {
     ($($name:literal),+ $(,)?) => {
         &[$(($name, include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/templates/", $name)))),+]
@@ -37,10 +37,8 @@ pub struct Templates {
 }
 
 impl Templates {
-    /// These templates, those in `overrides` (name → text) replaced; [`super::concerns::templates`] knows the built-in ones.
-    ///
-    /// # Errors
-    /// A template of the user's that is no template, with its name and line.
+    /// Loads these templates, with those in `overrides` (name → text) replaced; [`super::concerns::templates`] lists the built-in ones.
+    /// Fails with the name and line if a user's template is invalid.
     pub fn new(built_in: &[BuiltInTemplate], overrides: &BTreeMap<String, String>) -> Result<Self, InstallError> {
         let mut environment = Environment::new();
         environment.set_auto_escape_callback(|_| AutoEscape::Custom("form".into()));
@@ -61,7 +59,7 @@ impl Templates {
         Ok(Self { environment })
     }
 
-    /// The text of a template that somebody else renders.
+    /// Returns the source of a template, for rendering elsewhere.
     pub fn source(&self, name: &str) -> Option<String> {
         self.environment.get_template(name).ok().map(|template| template.source().to_owned())
     }
@@ -76,19 +74,19 @@ impl Templates {
     }
 }
 
-/// Around a value in a rendered text, until it is written as its place asks. What stands between them is in hexadecimal digits, so
-/// that no value can hold them.
+/// Delimits a value in rendered text until it is escaped for its position. The value is hex-encoded, so that it cannot contain the
+/// delimiters.
 const BEGIN: char = '\u{1}';
 const END: char = '\u{2}';
 
-/// Numbers and switches are the same in all forms, and what a template calls safe is written as it is.
+/// Numbers and booleans are the same in all formats, and values that a template marks as safe are written unchanged.
 fn set_apart(out: &mut Output, state: &mut State, value: &Value) -> Result<(), Error> {
     let kind = value.kind();
     if value.is_safe() || matches!(kind, ValueKind::Number | ValueKind::Bool) {
         return write!(out, "{value}").map_err(Error::from);
     }
     let text = match kind {
-        // Raises what undefined values raise.
+        // Raises the usual error for undefined values.
         ValueKind::Undefined => return minijinja::escape_formatter(out, state, value),
         ValueKind::Seq | ValueKind::Iterable
             if matches!(TemplateFormat::of(state.name()), TemplateFormat::Yaml | TemplateFormat::Toml) =>
@@ -107,7 +105,7 @@ fn set_apart(out: &mut Output, state: &mut State, value: &Value) -> Result<(), E
     write!(out, "{END}").map_err(Error::from)
 }
 
-/// JSON, which is YAML too.
+/// Serializes a value as JSON, which is also valid YAML.
 fn json(value: &Value) -> Result<String, Error> {
     let text = serde_json::to_string(value);
     let text =
@@ -115,7 +113,7 @@ fn json(value: &Value) -> Result<String, Error> {
     Ok(printable(&text))
 }
 
-/// The text with every value written as its place asks.
+/// Returns the text with every value escaped for its position.
 fn written(form: TemplateFormat, text: &str) -> Result<String, Error> {
     let mut reader = TemplateReader::new(form);
     let mut out = String::with_capacity(text.len());
@@ -135,7 +133,7 @@ fn written(form: TemplateFormat, text: &str) -> Result<String, Error> {
     Ok(out)
 }
 
-/// Without the value, which may be a secret.
+/// The error omits the value, which may be a secret.
 fn refused(before: &str, why: &'static str) -> Error {
     Error::new(ErrorKind::InvalidOperation, format!("line {} of the file: {why}", before.matches('\n').count() + 1))
 }
@@ -146,7 +144,7 @@ fn decoded(digits: &str) -> Option<String> {
     String::from_utf8(bytes?).ok()
 }
 
-/// Lines with only a `{% … %}` on them leave nothing behind; the last newline stays.
+/// Lines that contain only a `{% … %}` are removed; the final newline is kept.
 fn syntax() -> Result<SyntaxConfig, InstallError> {
     SyntaxConfig::builder()
         .keep_trailing_newline(true)

@@ -1,18 +1,18 @@
-//! What a cluster file may ask for that `kk` does not act upon: it refuses, before it touches a host.
+//! Cluster file settings that `kk` does not support, and rejects before it touches any host.
 //!
-//! Every field of the file is either acted upon by the planner or refused by the concern that it belongs to. Settings of
-//! something that is not chosen (those of Calico beside `plugin: flannel`, say) have no effect for anyone, and are passed over.
+//! Every field is either used by the planner or rejected by its concern. Settings of an option that is not selected, such as Calico's with
+//! `plugin: flannel`, have no effect and are ignored.
 
 use std::fmt;
 
 use crate::yaml::YamlPath;
 
-/// A field that is understood and shown, but that nothing acts upon.
+/// A field that is parsed and shown, but not implemented.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unsupported {
-    /// Address in the cluster file, such as `spec.registry.type`.
+    /// The path in the cluster file, such as `spec.registry.type`.
     pub path: YamlPath,
-    /// A full sentence that says so.
+    /// The explanation, as a full sentence.
     pub sentence: String,
 }
 
@@ -22,7 +22,7 @@ impl fmt::Display for Unsupported {
     }
 }
 
-/// What concerns refuse, and what they pass over.
+/// The fields that concerns reject or ignore.
 #[derive(Default)]
 pub struct Refusals {
     pub(super) refused: Vec<Unsupported>,
@@ -35,21 +35,21 @@ impl Refusals {
         self.refused.push(Unsupported { path, sentence: sentence.into() });
     }
 
-    /// Refuses the field where it is set.
+    /// Refuses the field if it is set.
     pub fn when(&mut self, set: bool, path: &str, sentence: &str) {
         if set {
             self.add(YamlPath::of(path), sentence);
         }
     }
 
-    /// Tells of a field that has no effect here, where it is set: the cluster does without it what the user expects.
+    /// Reports a field that has no effect, if it is set. The cluster behaves as the user expects without it.
     pub fn note(&mut self, set: bool, path: &str, sentence: &str) {
         if set {
             self.noted.push(Unsupported { path: YamlPath::of(path), sentence: sentence.into() });
         }
     }
 
-    /// Refuses a choice that `kk` does not install; `installed` are those that it does.
+    /// Refuses an option that `kk` does not install; `installed` lists the supported ones.
     pub fn choice(&mut self, path: &str, chosen: &str, installed: &[&str]) {
         let known = installed.join(" and ");
         let verb = if installed.len() == 1 { "is" } else { "are" };

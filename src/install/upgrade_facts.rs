@@ -1,24 +1,24 @@
-//! What an upgrade depends on: which releases run where, what of the API is used that goes, who must not be disturbed.
+//! The facts that an upgrade depends on: running versions, use of deprecated APIs, and disruption budgets.
 
 use super::drain::MARK;
 use super::kubernetes::{KUBECTL, api_server_url};
 use crate::cluster::{Cluster, Host, Role};
 use crate::host::quote;
 
-/// What one host said.
+/// The facts reported by one host.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct UpgradeFacts {
-    /// Release of the kubelet that is installed there.
+    /// The installed kubelet version.
     pub kubelet: Option<String>,
-    /// Release to which kubeadm has upgraded the host last, if it ever has; `begun` where it was cut off.
+    /// The version that kubeadm last upgraded the host to, if any; `begun` if the upgrade was interrupted.
     pub begun: Option<String>,
-    /// Release that the API server's manifest names, on a control plane.
+    /// The version in the API server's manifest, on a control plane.
     pub api_server: Option<String>,
-    /// What was asked of its API server and is deprecated.
+    /// The deprecated APIs that were requested from its API server.
     pub deprecated: Vec<Deprecated>,
-    /// The cluster's nodes, said by the host that leads.
+    /// The cluster's nodes, reported by the lead host.
     pub nodes: Vec<NodeFacts>,
-    /// Budgets of disruption, said by the host that leads.
+    /// The PodDisruptionBudgets, reported by the lead host.
     pub budgets: Vec<Budget>,
 }
 
@@ -27,20 +27,19 @@ pub struct UpgradeFacts {
 pub struct Deprecated {
     /// `flowcontrol.apiserver.k8s.io/v1beta3 flowschemas`.
     pub name: String,
-    /// Minor of the first release without it.
+    /// The minor version that removes it.
     pub removed: u32,
 }
 
-/// A node as the API says.
+/// A node as reported by the API.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeFacts {
     pub name: String,
     pub ready: bool,
-    /// Release of the kubelet that runs.
+    /// The running kubelet version.
     pub kubelet: String,
-    /// It takes no pods.
     pub cordoned: bool,
-    /// It was kk that cordoned it.
+    /// The node was cordoned by kk.
     pub by_kk: bool,
 }
 
@@ -49,13 +48,13 @@ pub struct NodeFacts {
 pub struct Budget {
     /// `shop/web`
     pub name: String,
-    /// How many of its pods may go now.
+    /// The number of disruptions currently allowed.
     pub allowed: u32,
     pub expected: u32,
     pub healthy: u32,
 }
 
-/// The script that asks a host; [`parse`] reads what it prints. `lead`: ask the cluster too.
+/// Returns the script that queries a host; [`parse`] reads its output. With `lead`, it also queries the cluster.
 pub fn script(cluster: &Cluster, host: &Host, lead: bool) -> String {
     let server =
         if cluster.has_role(&host.name, Role::ControlPlane) { api_server_url(cluster, host) } else { String::new() };
@@ -69,8 +68,7 @@ pub fn script(cluster: &Cluster, host: &Host, lead: bool) -> String {
     )
 }
 
-/// Reads what the script printed; `None` where it did not finish. Lines that are none of its own are passed
-/// over.
+/// Parses the script's output; `None` if the script did not finish. Unknown lines are skipped.
 pub fn parse(text: &str) -> Option<UpgradeFacts> {
     let mut facts = UpgradeFacts::default();
     let mut ended = false;
@@ -116,7 +114,7 @@ fn node(text: &str) -> Option<NodeFacts> {
 fn budget(text: &str) -> Option<Budget> {
     let mut words = text.split_ascii_whitespace();
     let (namespace, name) = (words.next()?, words.next()?);
-    // A budget that no controller has looked at yet lets nobody go.
+    // A budget that the controller has not processed yet allows no disruptions.
     let mut number = || words.next().and_then(|word| word.parse().ok()).unwrap_or(0);
     Some(Budget { name: format!("{namespace}/{name}"), allowed: number(), expected: number(), healthy: number() })
 }

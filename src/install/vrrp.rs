@@ -1,6 +1,6 @@
-//! keepalived's configuration for an address that one of several hosts has (VRRP, RFC 5798).
+//! keepalived's configuration for a virtual IP shared by several hosts (VRRP, RFC 5798).
 //!
-//! The hosts tell each other directly that they are there: many networks of virtual machines carry no multicast.
+//! The hosts use unicast, because many virtual machine networks do not carry multicast.
 
 use serde_json::json;
 
@@ -8,15 +8,15 @@ use super::InstallError;
 use super::templates::Templates;
 use crate::cluster::Host;
 
-/// The template.
+/// The template name.
 pub const SETTINGS: &str = "keepalived.conf";
 
-/// An address that moves between hosts.
+/// A virtual IP that moves between hosts.
 pub struct VirtualAddress<'a> {
     pub address: &'a str,
-    /// What answers there, for people: `API servers`.
+    /// The service behind it, for display: `API servers`.
     pub of: &'static str,
-    /// A name for it in one word.
+    /// A one-word name.
     pub name: &'static str,
     /// Where keepalived finds `interface.conf` and `check.sh`.
     pub folder: &'static str,
@@ -32,14 +32,14 @@ impl VirtualAddress<'_> {
         let values = json!({
             "of": self.of, "instance": self.name, "folder": self.folder,
             "name": host.name, "address": self.address, "source": host.internal_ipv4(), "peers": peers,
-            // Both are 1 to 255. The router's number tells one address from another in a network, the priority one host from another.
+            // Both range from 1 to 255. The router ID distinguishes virtual IPs in a network; the priority distinguishes hosts.
             "router": last_number(self.address).max(1), "priority": 100 + last_number(host.internal_ipv4()) % 100,
         });
         templates.render(SETTINGS, values)
     }
 }
 
-/// The file that names the interface: a file of its own, so that the rest is known without asking the host.
+/// Returns the file that sets the interface. It is separate so that the rest can be generated without querying the host.
 pub fn interface(name: &str) -> String {
     format!("$INTERFACE={name}\n")
 }

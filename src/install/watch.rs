@@ -1,4 +1,4 @@
-//! Finds the first broken component while a step waits, so that a crash loop ends the wait with that component's own error. Pure.
+//! Finds the first broken component while a step waits, so that a crash loop ends the wait with that component's own error. No I/O.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -10,14 +10,14 @@ use super::shell;
 use crate::host::{Watch, quote};
 use crate::{printable, redact};
 
-/// The kubelet restarts a container for the third time after about 30 s, and systemd the kubelet.
+/// The third restart of a container by the kubelet, or of the kubelet by systemd, comes after about 30 s.
 const CRASHES: u32 = 3;
 /// Only crashes within this time count: a reboot or a busy host causes some too.
 const WINDOW: Duration = Duration::from_secs(45);
-/// How many looks in a row a pull must fail.
+/// The number of consecutive polls in which a pull must fail.
 const FAILED_PULLS: u32 = 6;
 
-/// Each depends on those before it.
+/// Each layer depends on the ones before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Layer {
     Runtime,
@@ -28,7 +28,7 @@ enum Layer {
     Dns,
 }
 
-/// The prefixes of pods' names.
+/// The prefixes of pod names.
 const PODS: [(&str, &str, Layer); 4] = [
     ("kube-system/kube-proxy-", "kube-proxy", Layer::Proxy),
     ("kube-system/calico-node-", "calico-node", Layer::Network),
@@ -45,7 +45,7 @@ enum Source {
     Pod(String),
 }
 
-/// A component as one look found it.
+/// The state of a component at one poll.
 #[derive(Clone, Debug)]
 pub struct Component {
     layer: Layer,
@@ -68,17 +68,17 @@ pub fn script(watch: Watch) -> String {
     format!("{}{}kk_node\n{pods}", shell::function("kubectl", KUBECTL), include_str!("watch.sh"))
 }
 
-/// Compares the looks at one host.
+/// Compares successive polls of one host.
 #[derive(Default)]
 pub struct Watcher {
-    /// By component: when it had how many restarts.
+    /// The restart counts over time, by component.
     restarts: BTreeMap<String, Vec<(Duration, u32)>>,
-    /// By component: for how many looks it has not been able to pull.
+    /// The number of polls with a failing pull, by component.
     pulls: BTreeMap<String, u32>,
 }
 
 impl Watcher {
-    /// The component to blame, once one is certainly broken. `now` is the time since the watch began.
+    /// Returns the component at fault, once one is certainly broken. `now` is the time since the watch began.
     pub fn look(&mut self, now: Duration, host: &str, output: &str, left_out: &str) -> Option<Component> {
         let (mut suspects, mut broken) = (Vec::new(), false);
         let all = output.lines().flat_map(|line| parse(host, line).unwrap_or_default());
@@ -91,8 +91,8 @@ impl Watcher {
             *pulls = if one.cannot_pull { *pulls + 1 } else { 0 };
             let crashes = one.restarts - history.iter().map(|(_, restarts)| *restarts).min().unwrap_or_default();
             if !one.runs && (crashes > 0 || one.cannot_pull) {
-                // A network plugin crashes until kube-proxy has written its rules, which takes minutes on a slow host. The step's own
-                // time limit decides about it.
+                // A network plugin crashes until kube-proxy has written its rules, which takes minutes on a slow host. Leave that case to
+                // the step's timeout.
                 let loops = crashes >= 2 && one.restarts >= CRASHES && one.layer != Layer::Network;
                 broken |= loops || *pulls >= FAILED_PULLS;
                 suspects.push(one);
@@ -147,7 +147,7 @@ impl Component {
         }
     }
 
-    /// A command that prints its last messages.
+    /// Returns a command that prints the component's last log messages.
     pub fn log(&self) -> String {
         match &self.source {
             Source::Unit => format!(
@@ -174,7 +174,7 @@ impl Component {
     }
 }
 
-/// The last errors of a log, or else its end. Indented lines are stack traces and usage texts.
+/// Returns the last errors of a log, or else its tail. Indented lines are stack traces and usage texts.
 pub fn last_errors(log: &str) -> String {
     let lines: Vec<&str> = log.lines().filter(|line| line.starts_with(|first: char| !first.is_whitespace())).collect();
     let is_error = |line: &&str| {
@@ -193,7 +193,7 @@ pub fn last_errors(log: &str) -> String {
 mod tests {
     use super::*;
 
-    /// What is blamed at each look, 20 s apart.
+    /// Returns the blamed component at each poll, 20 s apart.
     fn blamed(looks: &[impl AsRef<str>]) -> Vec<String> {
         let mut watcher = Watcher::default();
         let found = (0..)

@@ -1,4 +1,4 @@
-//! The private registry. Each kind that `kk` installs is a file of this directory, and a line of [`of_kind`].
+//! The private registry. Each kind that `kk` installs has a file in this directory and a line in [`of_kind`].
 
 mod access;
 mod address;
@@ -32,7 +32,7 @@ use crate::oci::{Image, RegistryPath};
 /// Where hosts keep the CA of the registry's certificate.
 pub const CA_ON_HOSTS: &str = "/etc/containerd/registry-ca.crt";
 
-/// The registry of a cluster file; `None` for one that `kk` does not install.
+/// Returns the registry concern for a cluster file; `None` for a kind that `kk` does not install.
 pub fn of(cluster: &Cluster) -> Option<&'static Concern> {
     match cluster.registry_hosts().is_empty() {
         true => Some(&existing::EXISTING),
@@ -91,7 +91,7 @@ const FIELDS: &[ClusterField] = &[
     followed("spec.registry.pull.password", PULL),
 ];
 
-/// The registry that is installed, whatever the cluster file calls it: Harbor is the same on one host and on two.
+/// Returns the canonical kind of the installed registry: Harbor is the same on one host and on two.
 fn kind(cluster: &Cluster) -> RegistryKind {
     match cluster.spec.registry.kind.is_harbor() {
         true => RegistryKind::Harbor,
@@ -99,7 +99,7 @@ fn kind(cluster: &Cluster) -> RegistryKind {
     }
 }
 
-/// The new certificate is shown by the registry that runs.
+/// Makes the running registry use the new certificate.
 pub fn renewed(cluster: &Cluster, keys: &Keys) -> Result<Vec<Part>, InstallError> {
     match cluster.spec.registry.kind.is_harbor() {
         true => harbor::renewed(cluster, keys),
@@ -107,8 +107,8 @@ pub fn renewed(cluster: &Cluster, keys: &Keys) -> Result<Vec<Part>, InstallError
     }
 }
 
-/// The registry takes these blobs once more: its storage has none of those that are damaged, whatever lay there under their names,
-/// and it remembers none of them. Harbor has the same storage (distribution, `storage/paths.go`).
+/// Lets the registry accept these blobs again: deletes the damaged ones from its storage and drops all of them from its cache. Harbor uses
+/// the same storage layout (distribution, `storage/paths.go`).
 pub fn without(cluster: &Cluster, damaged: &BTreeSet<Digest>, lost: &BTreeSet<Digest>) -> Step {
     let harbor = cluster.spec.registry.kind.is_harbor();
     let storage = match harbor {
@@ -128,37 +128,38 @@ pub fn without(cluster: &Cluster, damaged: &BTreeSet<Digest>, lost: &BTreeSet<Di
     Step::new("registry/damaged", "Remove damaged blobs", parts)
 }
 
-/// A command that prints the size of the disk with the images, and what of it is free, in bytes.
+/// Returns a command that prints the total and free bytes of the disk that stores the images.
 pub fn disk(cluster: &Cluster) -> String {
     let data = crate::host::quote((distribution::DATA.path)(cluster));
     format!("df -B1 --output=size,avail -- {data} | tail -n 1")
 }
 
-/// How the space of removed images becomes free on the registry's host; `None` where the registry does that itself, asked by its API.
+/// Returns the step that runs garbage collection on the registry's host; `None` if it is triggered through the registry's API.
 pub fn collected(cluster: &Cluster) -> Option<Step> {
     (!cluster.spec.registry.kind.is_harbor()).then(|| distribution::collected(cluster))
 }
 
-/// The registry of the cluster file on a host, and what it runs in.
+/// Installs the registry and its dependencies on a host.
 pub fn install(inputs: &Inputs, host: &Host) -> Result<Vec<Step>, InstallError> {
     let cluster = inputs.cluster;
     let address = virtual_address::of(cluster);
     let concerns = docker::of(cluster).into_iter().chain(of(cluster)).chain(address);
     let mut steps: Vec<Step> =
         concerns.filter_map(|concern| (concern.install)(inputs, host).transpose()).collect::<Result<_, _>>()?;
-    // One host alone never had one.
+    // A single host never had a virtual IP.
     if address.is_none() && cluster.registry_hosts().len() > 1 {
         steps.push(virtual_address::gone());
     }
     Ok(steps)
 }
 
-/// Whether `certsPath` names nothing of the user's: KubeKey's own files name the directory where it keeps what it generated.
+/// Whether `certsPath` refers to no user-supplied files. KubeKey's files set it to the directory of the certificates that KubeKey
+/// generated.
 pub fn is_generated(name: &str, auth: &RegistryAuth) -> bool {
     ["", &format!("/etc/docker/certs.d/{name}")].contains(&auth.certs_path.as_str())
 }
 
-/// An image of the bundle and one of its places in the registry.
+/// A bundle image and one of its paths in the registry.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct PlacedImage {
     /// Its reference in the bundle.
@@ -166,11 +167,11 @@ pub struct PlacedImage {
     pub place: RegistryPath,
 }
 
-/// Where an image of the bundle is in the registry: the name of its source registry becomes the first directory, so
-/// images of the same name from two registries stay apart.
+/// Returns the path of a bundle image in the registry. The source registry's name becomes the first path component, so that images with the
+/// same name from two registries stay separate.
 ///
-/// `registry.k8s.io/pause:3.10.1` → `registry.k8s.io/pause:3.10.1`, `reg.example:5000/web:1` → `reg.example-5000/web:1`; an image whose source is the private registry's own
-/// name (KubeKey's manifests name images so) loses that name.
+/// `registry.k8s.io/pause:3.10.1` → `registry.k8s.io/pause:3.10.1`, `reg.example:5000/web:1` → `reg.example-5000/web:1`. If the source is
+/// the private registry itself, as in KubeKey's manifests, its name is dropped.
 fn repository(registry: &str, reference: &str) -> String {
     match reference.split_once('/') {
         Some((host, rest)) if host == registry => rest.to_owned(),
@@ -179,11 +180,8 @@ fn repository(registry: &str, reference: &str) -> String {
     }
 }
 
-/// All places of an image in the registry of a cluster: [`repository`], and those that the cluster file gives it besides. They are in
-/// the directory that the registry's name ends with, if it has one.
-///
-/// # Errors
-/// The cluster file gives it a name that no registry accepts.
+/// Returns all paths of an image in the cluster's registry: [`repository`], plus any from the cluster file. They are under the path suffix
+/// of the registry's name, if it has one. Fails if the cluster file gives the image an invalid name.
 pub fn places(cluster: &Cluster, reference: &str) -> Result<Vec<RegistryPath>, InstallError> {
     let (registry, folder) = (cluster.registry_name().unwrap_or_default(), cluster.registry_folder());
     let path = reference.split_once('/').map_or(reference, |(_, path)| path);
@@ -199,10 +197,7 @@ pub fn places(cluster: &Cluster, reference: &str) -> Result<Vec<RegistryPath>, I
     Ok(places)
 }
 
-/// Every image with each of its places.
-///
-/// # Errors
-/// Two images would have one place, or one has a name that no registry accepts.
+/// Returns every image with each of its paths. Fails if two images have the same path, or if a name is invalid.
 pub fn all_places(cluster: &Cluster, images: &[Image]) -> Result<Vec<PlacedImage>, InstallError> {
     let mut placed = Vec::new();
     for image in images {
@@ -214,7 +209,7 @@ pub fn all_places(cluster: &Cluster, images: &[Image]) -> Result<Vec<PlacedImage
     })
 }
 
-/// Two images that would have one place.
+/// Two images that map to the same path.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct NameClash {
     pub place: String,
@@ -222,10 +217,7 @@ pub struct NameClash {
     pub other: String,
 }
 
-/// Images with their places, each place once: an image may have several names that lead there.
-///
-/// # Errors
-/// All places that different images would have.
+/// Deduplicates images by path, since several names of one image may map to the same path. Fails with all paths shared by different images.
 pub fn each_once(placed: Vec<(&Image, RegistryPath)>) -> Result<Vec<PlacedImage>, Vec<NameClash>> {
     let mut taken: BTreeMap<RegistryPath, &Image> = BTreeMap::new();
     let (mut once, mut clashes) = (Vec::new(), Vec::new());
@@ -242,8 +234,7 @@ pub fn each_once(placed: Vec<(&Image, RegistryPath)>) -> Result<Vec<PlacedImage>
     if clashes.is_empty() { Ok(once) } else { Err(clashes) }
 }
 
-/// The directory of a source registry's images: its name, as a repository can have it. Of separators there is one at a time
-/// in Harbor's projects.
+/// Converts a source registry's name to a valid repository path component. Harbor's project names allow no consecutive separators.
 pub fn folder(source: &str) -> String {
     let mut folder = source.replace([':', '[', ']'], "-");
     while folder.contains("--") {

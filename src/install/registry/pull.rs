@@ -1,8 +1,7 @@
-//! The private registry as nodes have it: a second service over the same images, on a port of its own, which is read-only
-//! and knows the account of nodes alone.
+//! The registry service for nodes: a second, read-only service for the same images, on its own port, that accepts only the nodes' account.
 //!
-//! The distribution registry has accounts and no rights: with one service, whoever reads the file of a node could push
-//! other images to all of them.
+//! The distribution registry has accounts but no permissions. With a single service, anyone who could read a node's credentials could push
+//! images for all nodes.
 
 use secrecy::{ExposeSecret, SecretString};
 use serde_json::json;
@@ -19,7 +18,7 @@ use crate::install::{Inputs, InstallError, config, restart};
 pub const UNIT: &str = "registry-pull.service";
 const UNIT_FILE: &str = "/etc/systemd/system/registry-pull.service";
 
-/// The service, running. Program, certificate and images are those of the registry itself.
+/// Installs and starts the service. It shares its binary, certificate and images with the main registry.
 pub(super) fn service(inputs: &Inputs, host: &Host) -> Result<Vec<Part>, InstallError> {
     let (account, port) = (&inputs.registry.nodes, inputs.cluster.spec.registry.pull.port);
     let unit = inputs.templates.render("registry-pull.service", json!({}))?;
@@ -43,7 +42,7 @@ pub(super) fn service(inputs: &Inputs, host: &Host) -> Result<Vec<Part>, Install
     ])
 }
 
-/// The service uses the certificate that is there. A registry that an older kk installed has no such service yet.
+/// Makes the service use the current certificate. A registry installed by an older kk may not have this service yet.
 pub fn renewed(cluster: &Cluster) -> Vec<Part> {
     let parts = [restart::restart_unit(UNIT, CERTIFICATES), listening(cluster.spec.registry.pull.port)];
     let where_installed = |part| match part {
@@ -56,8 +55,7 @@ pub fn renewed(cluster: &Cluster) -> Vec<Part> {
     parts.into_iter().map(where_installed).collect()
 }
 
-/// Nodes are led to a port only once it answers them: a packet filter between them and the registry may know the other
-/// port alone.
+/// Checks that the port responds before nodes are pointed at it: a firewall in between may allow only the other port.
 pub fn answers(cluster: &Cluster) -> Option<Part> {
     let address = RegistryAddress::of(cluster).filter(RegistryAddress::is_ours)?;
     let (host, port) = (address.name.trim_matches(['[', ']']), super::port_for_nodes(cluster));

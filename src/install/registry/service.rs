@@ -1,4 +1,4 @@
-//! What the services of the registry have in common: their certificate, and when they listen.
+//! Shared parts of the registry's services: the certificate, and waiting until they listen.
 
 use std::time::Duration;
 
@@ -6,7 +6,7 @@ use crate::host::part::Part;
 use crate::install::InstallError;
 use crate::install::certs::Keys;
 
-/// What they show.
+/// The certificate and key that the services use.
 pub(super) const CERTIFICATES: &[&str] = &["/etc/registry/ssl/registry.crt", "/etc/registry/ssl/registry.key"];
 
 /// The registry's certificate and its key.
@@ -18,7 +18,7 @@ pub fn pair(keys: &Keys) -> Result<Vec<Part>, InstallError> {
     ])
 }
 
-/// systemd calls the service active before it listens.
+/// Waits until the port is open: systemd reports the service as active before it listens.
 pub fn listening(port: u16) -> Part {
     Part::wait(
         format!("Wait until the registry listens on port {port}"),

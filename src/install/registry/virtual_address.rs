@@ -1,6 +1,6 @@
-//! An address before the registry's hosts, for people and programs that know its name alone. Nodes ask each host by its own address.
+//! A virtual IP in front of the registry's hosts, for clients that know only its name. Nodes use each host's own address.
 //!
-//! keepalived is the operating system's: registry hosts need not have a container runtime.
+//! keepalived comes from the operating system, because registry hosts may have no container runtime.
 
 use std::time::Duration;
 
@@ -31,7 +31,7 @@ pub const VIRTUAL_ADDRESS: Concern = Concern {
     ..NOTHING
 };
 
-/// The concern of a cluster file that names such an address.
+/// Returns the concern if the cluster file specifies a virtual IP for the registry.
 pub fn of(cluster: &Cluster) -> Option<&'static Concern> {
     let is_wanted = !cluster.spec.registry.virtual_address.is_empty() && !cluster.registry_hosts().is_empty();
     is_wanted.then_some(&VIRTUAL_ADDRESS)
@@ -46,7 +46,7 @@ fn install(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
         folder: FOLDER,
         hosts: cluster.registry_hosts(),
     };
-    // Those who know the registry by its name ask this port; nodes have their own, which may answer while this one does not.
+    // Check the port used by clients that connect by name. The port for nodes may respond while this one does not.
     let port = RegistryAddress::of(cluster).map_or(HTTPS, |address| address.port);
     let values = json!({
         "port": port, "harbor": cluster.spec.registry.kind.is_harbor(), "path": docker::PATH,
@@ -67,7 +67,7 @@ fn install(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     Ok(Step::new("registry/address", "Install keepalived for the registry", parts))
 }
 
-/// Nothing of it is on the host, whose registry has no such address any more.
+/// Removes keepalived from a host whose registry no longer has a virtual IP.
 pub fn gone() -> Step {
     let stopped = Unit {
         name: UNIT.into(),

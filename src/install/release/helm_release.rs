@@ -1,4 +1,4 @@
-//! What is known of releases, and what one would change. Reads alone.
+//! Lists Helm releases and previews their changes. Read-only.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
@@ -11,7 +11,7 @@ use crate::install::kubernetes::ADMIN_CONF;
 use crate::install::shell;
 use crate::printable;
 
-/// A release, as `helm list --output json` tells of it.
+/// A release as reported by `helm list --output json`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HelmRelease {
     pub name: String,
@@ -22,16 +22,17 @@ pub struct HelmRelease {
     pub revision: u32,
     /// `deployed`, `failed`, `pending-upgrade` and so on.
     pub status: String,
-    /// When it was changed last.
+    /// The time of the last change.
     pub updated: String,
 }
 
-/// Helm writes the number as a text.
+/// Helm writes the number as a string.
 fn number<'a, D: serde::Deserializer<'a>>(deserializer: D) -> Result<u32, D::Error> {
     String::deserialize(deserializer)?.parse().map_err(serde::de::Error::custom)
 }
 
-/// A script for a control plane whose answer [`listed`] reads. A control plane without Helm answers nothing: another one may have it.
+/// Returns a script for a control plane; [`listed`] parses its output. A control plane without Helm prints nothing, and another one may
+/// have Helm.
 pub fn list() -> String {
     let programs = HelmHome::ALL.map(HelmHome::helm).join(" ");
     let values =
@@ -39,7 +40,7 @@ pub fn list() -> String {
     format!("{values}{}", include_str!("list.sh"))
 }
 
-/// The releases of a cluster, by name; `None` where the answer is none of [`list`].
+/// Returns the releases of a cluster by name; `None` if the text is not output of [`list`].
 pub fn listed(answer: &str) -> Option<Vec<HelmRelease>> {
     let mut all: Vec<HelmRelease> = serde_json::from_str(answer).ok()?;
     for one in &mut all {
@@ -50,19 +51,20 @@ pub fn listed(answer: &str) -> Option<Vec<HelmRelease>> {
     Some(all)
 }
 
-/// A script that prints what a release would change. Nothing where it would change nothing.
+/// Returns a script that prints what a release would change, if anything.
 pub fn differences(release: &Release) -> String {
     looking(release, include_str!("diff.sh"))
 }
 
-/// A script that prints the objects of a release on a cluster of this version of Kubernetes.
+/// Returns a script that prints the objects of a release for this Kubernetes version.
 pub fn rendered(release: &Release, kubernetes: &str) -> String {
     let version = quote(kubernetes);
     let command = "kk_helm template \"$kk_name\" \"$kk_folder/chart.tgz\" --include-crds --skip-tests";
     looking(release, &format!("{command} --kube-version {version} \"$@\"\n"))
 }
 
-/// A script that installs or upgrades one release of an application. `wait`: Helm waits for its objects, and then runs its hooks.
+/// Returns a script that installs or upgrades one release of an application. With `wait`, Helm waits for its objects and then runs its
+/// hooks.
 pub fn install_part(release: &Release, exists: bool, wait: bool) -> String {
     let (digest, timeout) = (release.digest(), release.timeout.as_secs().to_string());
     // Not `upgrade --install`: it sorts revisions as text, so from the tenth on it mistakes which one is the newest.
@@ -72,7 +74,7 @@ pub fn install_part(release: &Release, exists: bool, wait: bool) -> String {
     looking(release, &[&values, super::HOLDERS, include_str!("take_over.sh"), include_str!("part.sh")].concat())
 }
 
-/// A script that runs `command` for a release, after marking its Namespaces and CRDs to be kept. `command` is text of the shell.
+/// Returns a script that runs `command`, which is shell code, for a release, after marking its Namespaces and CRDs to be kept.
 pub fn run_helm(tools: &Tools, namespace: &str, name: &str, command: &str) -> String {
     let own = [("name", name), ("namespace", namespace), ("chart", ""), ("values", ""), ("flags", "")];
     let values = shell::values(&[own.as_slice(), &tools.values()].concat());
@@ -80,7 +82,7 @@ pub fn run_helm(tools: &Tools, namespace: &str, name: &str, command: &str) -> St
     [&values, &tools.functions(), include_str!("unpack.sh"), super::HOLDERS, keep, command].concat()
 }
 
-/// A script for which the chart of a release lies ready, with its values.
+/// Wraps a script so that the chart and values of a release are available to it.
 fn looking(release: &Release, script: &str) -> String {
     let encoded: Vec<String> = release.values.iter().map(|text| BASE64.encode(text.expose_secret())).collect();
     let (chart, encoded) = (BASE64.encode(&release.chart), encoded.join(" "));

@@ -1,7 +1,6 @@
-//! Releases of Helm: what addons become. `helm list`, `helm history` and `helm rollback` know them as they know any other.
+//! Addons are installed as ordinary Helm releases, which work with `helm list`, `helm history` and `helm rollback`.
 //!
-//! Manifests that come without a chart are put into one, so that they have a history too, and so that what is left out of them later is
-//! removed.
+//! Plain manifests are wrapped in a chart, so that they have a history too, and objects that are later dropped from them are deleted.
 
 mod helm_release;
 mod packed;
@@ -25,12 +24,12 @@ pub use helm_release::{HelmRelease, differences, install_part, list, listed, ren
 pub use packed::{PackedObjectsError, packed, packed_objects};
 pub use tools::Tools;
 
-/// Where Helm and what releases are made from are on control planes. A Helm of somebody else's in the usual place stays.
+/// The directory for Helm and the release sources on control planes. Any other Helm in the standard location is left alone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HelmHome {
-    /// Of the platform: addons, from the bundle that the cluster was installed from.
+    /// For the platform's addons, from the bundle that the cluster was installed from.
     Platform,
-    /// Of applications, whose bundles may bring another release of Helm.
+    /// For applications, whose bundles may contain another Helm version.
     Applications,
 }
 
@@ -45,13 +44,13 @@ impl HelmHome {
         }
     }
 
-    /// The program.
+    /// Returns the path of the Helm binary.
     pub fn helm(self) -> String {
         format!("{}/helm", self.folder())
     }
 }
 
-/// How long the removal of a release and a rollback may take.
+/// The timeout for an uninstall or a rollback.
 const PATIENCE: Duration = Duration::from_secs(600);
 
 /// A chart with values, on a cluster.
@@ -59,51 +58,51 @@ const PATIENCE: Duration = Duration::from_secs(600);
 pub struct Release {
     pub name: String,
     pub namespace: String,
-    /// Tells releases apart that have one name in several namespaces: the name, for the first of them.
+    /// Distinguishes releases with the same name in different namespaces. For the first of them, it equals the name.
     pub key: String,
     pub tools: Tools,
-    /// As `helm package` makes it.
+    /// The chart archive, as produced by `helm package`.
     pub chart: Vec<u8>,
-    /// Texts in YAML, the later over the earlier.
+    /// YAML documents; later ones override earlier ones.
     pub values: Vec<SecretString>,
     /// Wait until every object is ready. An addon that does not become ready is rolled back.
     pub wait: bool,
-    /// How often it is tried.
+    /// The number of attempts.
     pub tries: u32,
-    /// Between two attempts.
+    /// The delay between attempts.
     pub pause: Duration,
-    /// How long one attempt may take.
+    /// The timeout for one attempt.
     pub timeout: Duration,
-    /// Scripts that run before it and after it.
+    /// Scripts that run before and after the installation.
     pub before: Vec<PreparedScript>,
     pub after: Vec<PreparedScript>,
 }
 
 impl Release {
-    /// The digest of what it is made from. Helm has it in the description of the revision.
+    /// Returns the digest of the release's inputs. It is stored in the description of the Helm revision.
     pub fn digest(&self) -> String {
         let mut made_from = format!("{} {} {}", BASE64.encode(&self.chart), self.namespace, self.wait);
         made_from.extend(self.values.iter().map(ExposeSecret::expose_secret));
         Digest::of(made_from.as_bytes()).hex()
     }
 
-    /// What Helm needs besides the values.
+    /// Returns the extra flags that Helm needs.
     fn flags(&self) -> &'static str {
         if schema::remote_reference(&self.chart).is_some() { schema::SKIP } else { "" }
     }
 }
 
-/// Functions of the shell: Helm, with what it deletes and `kk` keeps.
+/// Shell functions that run Helm while keeping objects that it would delete and `kk` preserves.
 const HOLDERS: &str = include_str!("holders.sh");
-/// Functions of the shell: pods that are not ready, and why.
+/// Shell functions that report which pods are not ready, and why.
 const WAITING: &str = include_str!("waiting.sh");
 
-/// Functions that scripts about releases share.
+/// Returns the shell functions shared by release scripts.
 fn functions(tools: &Tools) -> String {
     format!("{}{HOLDERS}{WAITING}", tools.functions())
 }
 
-/// Helm, on a control plane.
+/// Installs Helm on a control plane.
 pub fn helm(inputs: &Inputs, lead: &Host, home: HelmHome) -> Result<Part, InstallError> {
     Ok(Part::Archive(Archive {
         name: match home {
@@ -117,12 +116,12 @@ pub fn helm(inputs: &Inputs, lead: &Host, home: HelmHome) -> Result<Part, Instal
     }))
 }
 
-/// A release is gone, with all that it made. Its volumes stay, as Kubernetes keeps those of StatefulSets.
+/// Uninstalls a release and its objects. Its volumes remain, because Kubernetes keeps those of StatefulSets.
 pub fn removed(release: &HelmRelease) -> Step {
     gone(&release.name, &release.namespace, "")
 }
 
-/// Removes the release of this name in whatever namespace it is, where `kk` installed it: other people may have one of this name.
+/// Uninstalls the release with this name from any namespace, but only if `kk` installed it: others may use the same name.
 pub fn removed_if_ours(name: &str) -> Step {
     gone(name, "", "ours")
 }
@@ -139,7 +138,7 @@ fn gone(name: &str, namespace: &str, whose: &str) -> Step {
     Step::new(format!("release/{name}"), title, vec![gone])
 }
 
-/// A release is again what it was in an earlier revision.
+/// Rolls a release back to an earlier revision.
 pub fn rolled_back(release: &HelmRelease, revision: u32) -> Step {
     let (to, from) = (revision.to_string(), release.revision.to_string());
     let tools = Tools::on_control_plane(HelmHome::Platform);
@@ -159,7 +158,7 @@ pub fn rolled_back(release: &HelmRelease, revision: u32) -> Step {
     Step::new(format!("release/{}", release.name), title, vec![back])
 }
 
-/// A script that prints what a release was installed from, a file a line: its name, and its content as base64.
+/// Returns a script that prints the source files of a release, one per line: name and base64 content.
 pub fn made_from_script(name: &str) -> String {
     let folder = quote(&format!("{}/releases/{name}", HelmHome::Platform.folder()));
     format!(
@@ -169,7 +168,7 @@ pub fn made_from_script(name: &str) -> String {
     )
 }
 
-/// Installs a release of the platform or brings it up to date, from a control plane.
+/// Installs or upgrades a platform release from a control plane.
 pub fn install(inputs: &Inputs, lead: &Host, release: &Release) -> Result<Step, InstallError> {
     let mut step = released(release);
     step.parts.insert(0, helm(inputs, lead, HelmHome::Platform)?);
@@ -237,7 +236,7 @@ mod tests {
         }
     }
 
-    /// Stands for Helm: it refuses an object that was there until the release owns it.
+    /// A fake Helm that rejects an existing object until the release owns it.
     const HELM: &str = r#"#!/bin/sh
 shift 4
 case $1 in
@@ -284,7 +283,7 @@ esac
         assert!(refused.contains("StorageClass fast belongs to release other in namespace default"), "{refused}");
     }
 
-    /// The first question gets no answer, the upgrade fails, and then the API server is back.
+    /// The first query gets no response, the upgrade fails, and then the API server is back.
     #[test]
     fn an_unanswered_question_does_not_uninstall_a_release() {
         let helm = r#"#!/bin/sh
@@ -309,7 +308,7 @@ esac
         }
     }
 
-    /// What is left of the record of a release with these documents before Helm removes the release.
+    /// Returns what remains of the record of a release with these documents before Helm uninstalls it.
     fn record_without_holders(documents: &[&str]) -> Value {
         let manifest: String =
             documents.iter().map(|text| format!("---\n# Source: shop/objects.yaml\n{text}\n")).collect();
@@ -340,7 +339,7 @@ esac
         ];
         let all: Vec<&str> = go.iter().zip(stay.iter().chain(&stay)).flat_map(|(one, other)| [*one, *other]).collect();
         let left: Vec<&str> = all.iter().copied().filter(|one| stay.contains(one)).collect();
-        // The documents are parted as they were; Helm takes no notice of line breaks between them.
+        // The document separators are preserved; Helm ignores line breaks between documents.
         let of = |record: &Value| {
             record["manifest"].as_str().unwrap().split("---\n#").map(str::trim).collect::<Vec<_>>().join("|")
         };

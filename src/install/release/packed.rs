@@ -1,4 +1,4 @@
-//! Manifests as a chart.
+//! Wraps plain manifests in a chart.
 
 use std::io;
 
@@ -16,11 +16,8 @@ pub enum PackedObjectsError {
     Pack(#[from] io::Error),
 }
 
-/// A chart that renders to these texts as they are. Kinds go to the place where charts have theirs, as an object of a new kind can only be
-/// made once the kind is there.
-///
-/// # Errors
-/// A text is no YAML.
+/// Builds a chart that renders these texts unchanged. CRDs go into the chart's CRD directory, because they must exist before their objects.
+/// Fails if a text is invalid YAML.
 pub fn packed(name: &str, texts: &[String]) -> Result<Vec<u8>, PackedObjectsError> {
     let (mut kinds, mut objects) = (String::new(), String::new());
     for text in texts {
@@ -33,10 +30,7 @@ pub fn packed(name: &str, texts: &[String]) -> Result<Vec<u8>, PackedObjectsErro
     chart(name, "description: Manifests of the cluster file, as kk has packed them\n", objects, kinds)
 }
 
-/// A chart of objects that `kk` has made for a version of an application.
-///
-/// # Errors
-/// The chart cannot be packed.
+/// Builds a chart from the objects that `kk` generated for an application version.
 pub fn packed_objects(name: &str, version: &str, objects: &[Value]) -> Result<Vec<u8>, PackedObjectsError> {
     // JSON is YAML.
     let objects = objects.iter().map(|object| format!("---\n{object}\n")).collect();
@@ -53,7 +47,7 @@ fn chart(name: &str, about: &str, objects: String, kinds: String) -> Result<Vec<
     Ok(archive(name, files.into_iter().map(|(path, text)| (path.to_owned(), text)))?)
 }
 
-/// The documents of a text, each with a line break at its end. A line that begins with `---` parts them (YAML 1.2.2, 9.1.2).
+/// Splits a text into documents, each ending in a newline. A line that starts with `---` separates them (YAML 1.2.2, 9.1.2).
 fn documents(text: &str) -> Vec<String> {
     let mut documents = vec![String::new()];
     for line in text.lines() {

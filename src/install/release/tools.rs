@@ -1,4 +1,4 @@
-//! By what scripts about releases reach a cluster, and where they keep files.
+//! The tools with which release scripts reach a cluster, and their working directory.
 
 use super::HelmHome;
 use crate::host::quote;
@@ -8,18 +8,18 @@ use crate::install::shell;
 /// kubectl, Helm and a directory: on a control plane, or on the machine where `kk` runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tools {
-    /// With its flags; text of the shell.
+    /// The kubectl command with its flags, as shell code.
     kubectl: String,
     /// Path of Helm.
     helm: String,
     kubeconfig: String,
     folder: String,
-    /// Who owns the files in there.
+    /// The owner of the files in the directory.
     owner: String,
 }
 
 impl Tools {
-    /// Those of a control plane, with the rights of the cluster's administrator.
+    /// Returns the tools of a control plane, with cluster administrator permissions.
     pub fn on_control_plane(home: HelmHome) -> Self {
         Self {
             kubectl: KUBECTL.to_owned(),
@@ -30,11 +30,11 @@ impl Tools {
         }
     }
 
-    /// Others, with the rights of this kubeconfig. Files are those of the user with this number.
+    /// Returns tools that use this kubeconfig. Files are owned by the user with ID `user`.
     pub fn with_kubeconfig(kubeconfig: &str, kubectl: &str, helm: &str, folder: &str, user: u32) -> Self {
         let (program, config, cache) = (quote(kubectl), quote(kubeconfig), quote(&format!("{folder}/cache")));
         Self {
-            // What the user has set for kubectl in kuberc is for people.
+            // The user's kuberc preferences are meant for interactive use.
             kubectl: format!("KUBERC=off {program} --kubeconfig {config} --cache-dir {cache} --request-timeout 20s"),
             helm: helm.to_owned(),
             kubeconfig: kubeconfig.to_owned(),
@@ -43,27 +43,27 @@ impl Tools {
         }
     }
 
-    /// kubectl with its flags; text of the shell.
+    /// Returns the kubectl command with its flags, as shell code.
     pub fn kubectl(&self) -> &str {
         &self.kubectl
     }
 
-    /// What releases are made from, and what Helm keeps.
+    /// Returns the directory for release sources and Helm's own files.
     pub fn folder(&self) -> &str {
         &self.folder
     }
 
-    /// Who owns the files in [`Tools::folder`].
+    /// Returns the owner of the files in [`Tools::folder`].
     pub fn owner(&self) -> &str {
         &self.owner
     }
 
-    /// What every script needs that calls Helm: see [`shell::values`].
+    /// Returns the variables needed by every script that calls Helm: see [`shell::values`].
     pub(in crate::install) fn values(&self) -> [(&'static str, &str); 2] {
         [("program", &self.helm), ("kubeconfig", &self.kubeconfig)]
     }
 
-    /// The function `kk_kubectl`.
+    /// Returns the shell function `kk_kubectl`.
     pub(in crate::install) fn functions(&self) -> String {
         shell::function("kubectl", &self.kubectl)
     }

@@ -1,5 +1,5 @@
-//! Control planes: kubeadm's certificates and kubeconfigs, renewed by kubeadm with the authority's key on the host, and
-//! static pods that use them.
+//! Renewal on control planes: kubeadm renews its certificates and kubeconfigs with the CA key on the host, and the static pods that use
+//! them are restarted.
 
 use std::time::Duration;
 
@@ -13,11 +13,11 @@ use crate::install::kubernetes::{KUBECTL, KUBERNETES, bind_port, etcd_client};
 use crate::install::restart::restart_container;
 use crate::install::shell;
 
-/// Authorities whom the API server and the controller manager trust, which they read when they begin.
+/// The CAs that the API server and the controller manager trust, and load at startup.
 const TRUSTED: &[&str] =
     &["/etc/kubernetes/pki/ca.crt", "/etc/kubernetes/pki/front-proxy-ca.crt", "/etc/kubernetes/pki/etcd/ca.crt"];
 
-/// What is due on the host.
+/// Renews the certificates that are due on the host.
 pub fn renew(renewal: &Renewal, host: &Host) -> Step {
     let mut parts = Vec::new();
     if renewal.names.contains(&CertificateName::ApiserverEtcdClient) {
@@ -28,7 +28,7 @@ pub fn renew(renewal: &Renewal, host: &Host) -> Step {
     Step::new("renew/control-plane", "Renew the certificates of the control plane", parts)
 }
 
-/// One certificate, renewed by kubeadm.
+/// Renews one certificate with kubeadm.
 fn kubeadm(renewal: &Renewal, host: &Host, due: &DueCertificate) -> Part {
     let values = shell::values(&[
         ("certificate", due.name.as_str()),
@@ -40,7 +40,7 @@ fn kubeadm(renewal: &Renewal, host: &Host, due: &DueCertificate) -> Part {
     Part::command(format!("Renew {}", due.name), due.is_replaced(), script)
 }
 
-/// The static pods use what is there, and the API server shows it.
+/// Makes the static pods use the current certificates, and checks that the API server presents the new one.
 pub fn restart(renewal: &Renewal, host: &Host) -> Step {
     let mut parts: Vec<Part> = [(APISERVER, TRUSTED), (CONTROLLER_MANAGER, TRUSTED), (SCHEDULER, &[])]
         .iter()
@@ -52,14 +52,14 @@ pub fn restart(renewal: &Renewal, host: &Host) -> Step {
         .collect();
     parts.insert(1, answers(renewal, host));
     if renewal.cluster.spec.control_plane_endpoint.internal_loadbalancer == LoadBalancer::KubeVip {
-        // It reads the administrator's credentials once, when it starts.
+        // kube-vip reads the administrator's credentials only at startup.
         parts.push(restart_container("kube-vip", &["/etc/kubernetes/admin.conf"]));
     }
     Step::new("renew/restart", "Restart the control plane", parts)
 }
 
-/// The API server answers, with that very certificate: it is the only one that is trusted here. Go's TLS takes a
-/// certificate for trusted that is itself among the trusted ones.
+/// Waits until the API server presents exactly this certificate, the only one trusted here. Go's TLS accepts a certificate that is itself
+/// in the trust pool.
 fn answers(renewal: &Renewal, host: &Host) -> Part {
     let ask = format!(
         "--server https://{}:{} --certificate-authority /etc/kubernetes/pki/apiserver.crt get --raw /readyz",
@@ -68,8 +68,8 @@ fn answers(renewal: &Renewal, host: &Host) -> Part {
     );
     let part = Part::command(
         "Wait until the API server uses its new certificate",
-        // The administrator's own certificate may not be among those that are renewed. Whoever shows none may ask this too;
-        // kubectl wants a name then, which API servers pass over.
+        // The administrator's certificate may not have been renewed, so fall back to an anonymous request. kubectl then requires a user
+        // name, which API servers ignore.
         format!(
             "{KUBECTL} {ask} >/dev/null 2>&1 || \
              kubectl --kubeconfig /dev/null --request-timeout 10s --username nobody --password nobody {ask} >/dev/null 2>&1"

@@ -1,5 +1,5 @@
-//! Kubelets. While its certificate is valid, a kubelet has it renewed by itself; once it has run out, no API server
-//! believes the kubelet any more. So the operator signs a new one, with the authority's key.
+//! Renewal of kubelet certificates. A kubelet renews its own certificate while it is valid, but API servers reject an expired one. So the
+//! operator signs a new one with the CA key.
 
 use std::time::Duration;
 
@@ -13,11 +13,11 @@ use crate::install::certs::on_hosts::{KUBELET, KUBELET_SERVING, KUBELET_SIGNED};
 use crate::install::certs::{CertificateName, Pair};
 use crate::install::restart::unit_began;
 
-/// Names of files that kk placed, and not the kubelet itself.
+/// The prefix of files written by kk rather than by the kubelet.
 const OURS: &str = "/var/lib/kubelet/pki/kubelet-client-kk-";
 const CONF: &str = "/etc/kubernetes/kubelet.conf";
 
-/// What is due on the node, and a kubelet that uses it.
+/// Renews the certificates that are due on the node, and makes the kubelet use them.
 pub fn renew(renewal: &Renewal, host: &Host) -> Step {
     let due = renewal.due_on(&host.name);
     let mut parts = Vec::new();
@@ -31,7 +31,7 @@ pub fn renew(renewal: &Renewal, host: &Host) -> Step {
     Step::new("renew/kubelet", "Renew the certificates of the kubelet", parts)
 }
 
-/// As the kubelet itself keeps it: key and certificate in one file, and a link to the newest.
+/// Writes the pair in the kubelet's own layout: key and certificate in one file, and a symlink to the newest.
 fn client(pair: &Pair, stamp: &str) -> Vec<Part> {
     let file = format!("{OURS}{stamp}.pem");
     let both = SecretString::from(format!("{}{}", pair.certificate, pair.key.expose_secret()));
@@ -49,7 +49,7 @@ fn client(pair: &Pair, stamp: &str) -> Vec<Part> {
     ]
 }
 
-/// What the kubelet placed itself it uses already, though the file is newer than its process.
+/// Restarts the kubelet if needed. It already uses a file that it wrote itself, even if the file is newer than its process.
 fn restart() -> Part {
     let part = Part::command(
         "Restart kubelet if it started before its certificate was installed",
@@ -63,11 +63,11 @@ fn restart() -> Part {
     part.settling(Duration::from_secs(60))
 }
 
-/// The kubelet signs itself a new one when it begins and there is none.
+/// The kubelet self-signs a new serving certificate at startup if there is none.
 fn serving(due: &DueCertificate) -> Part {
     let part = Part::command(
         "Renew the kubelet's serving certificate",
-        // Where the cluster signs it (`serverTLSBootstrap`), the kubelet makes none of its own in the place of an old one.
+        // If the cluster signs it (`serverTLSBootstrap`), the kubelet does not replace an old self-signed one.
         format!("{{ [ -e {KUBELET_SIGNED} ] && [ ! -e {KUBELET_SERVING} ]; }} || {{ {}; }}", due.is_replaced()),
         format!("rm -f {KUBELET_SERVING} /var/lib/kubelet/pki/kubelet.key\nsystemctl restart kubelet.service"),
     );

@@ -1,5 +1,5 @@
-//! New certificates in the place of old ones, and programs that use them. Works without a cluster that answers: what is
-//! renewed may have run out long ago.
+//! Replaces certificates and makes the services use the new ones. Works without a reachable cluster, because the certificates may have
+//! expired long ago.
 
 mod control_plane;
 mod kubelet;
@@ -16,44 +16,44 @@ use crate::host::Step;
 pub use control_plane::{renew as control_plane, restart as restart_control_plane};
 pub use kubelet::renew as kubelet;
 
-/// What is renewed, and with what.
+/// The certificates to renew, and the keys to use.
 pub struct Renewal<'a> {
     pub cluster: &'a Cluster,
-    /// With new pairs in the place of old ones, kept already.
+    /// The site's keys, with the new pairs already stored.
     pub keys: &'a Keys,
-    /// The certificates that are looked after; others are left alone.
+    /// The selected certificates; others are left alone.
     pub names: &'a BTreeSet<CertificateName>,
-    /// Host → what is recreated there.
+    /// The certificates to reissue, by host.
     pub due: &'a BTreeMap<String, Vec<DueCertificate>>,
-    /// Host → the new pair of its kubelet.
+    /// The new kubelet pair of each host.
     pub kubelets: &'a BTreeMap<String, Pair>,
-    /// When it was planned, as kubelets write it into names of files: `2026-11-25-21-56-18`.
+    /// The time of planning, in the kubelet's file name format: `2026-11-25-21-56-18`.
     pub stamp: &'a str,
 }
 
-/// A file on a host whose certificate is recreated.
+/// A file on a host whose certificate must be reissued.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DueCertificate {
     pub name: CertificateName,
     pub path: &'static str,
-    /// The file as it was found: once it is another one, the work is done.
+    /// The digest of the file before renewal. Renewal is done once it differs.
     pub digest: Digest,
 }
 
 impl Renewal<'_> {
-    /// What is due on a host.
+    /// Returns the certificates that are due on a host.
     fn due_on(&self, host: &str) -> &[DueCertificate] {
         self.due.get(host).map(Vec::as_slice).unwrap_or_default()
     }
 
-    /// Whether any of these is looked after.
+    /// Whether any of these certificates is selected.
     pub fn any(&self, names: impl IntoIterator<Item = CertificateName>) -> bool {
         names.into_iter().any(|name| self.names.contains(&name))
     }
 }
 
 impl DueCertificate {
-    /// Shell text that succeeds once the file is another one than was found.
+    /// Returns shell code that succeeds once the file has been replaced.
     fn is_replaced(&self) -> String {
         format!(
             "[ -s {0} ] && kk_now=$(sha256sum <{0}) && [ \"${{kk_now%% *}}\" != {1} ]",
@@ -63,8 +63,8 @@ impl DueCertificate {
     }
 }
 
-/// Places the new pair of a member of etcd. Members read their files at every handshake, so all of them get new pairs before the first is
-/// restarted: where all have run out, none could be healthy alone.
+/// Writes the new pair of an etcd member. Members reload their files on every handshake, so all get new pairs before the first restart: if
+/// all have expired, no member could be healthy alone.
 pub fn etcd_files(renewal: &Renewal, host: &Host) -> Result<Step, InstallError> {
     let parts = etcd::pair(renewal.keys, host)?;
     Ok(Step::new("renew/etcd-files", "Install the certificate of etcd", parts))
@@ -77,7 +77,7 @@ pub fn restart_etcd(renewal: &Renewal) -> Step {
     Step::new("renew/etcd", "Restart etcd", parts)
 }
 
-/// Places the new pair of the registry that kk installed, and restarts it.
+/// Writes the new pair of the registry that kk installed, and restarts it.
 pub fn registry(renewal: &Renewal) -> Result<Step, InstallError> {
     let parts = registry::renewed(renewal.cluster, renewal.keys)?;
     Ok(Step::new("renew/registry", "Renew the certificate of the registry", parts))

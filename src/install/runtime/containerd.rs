@@ -13,7 +13,7 @@ use crate::install::folders::{self, ProgramFolder};
 use crate::install::templates::embedded;
 use crate::install::{Inputs, InstallError, config};
 
-/// Where it keeps images and containers.
+/// The directory for images and containers.
 pub const DATA: ProgramFolder = ProgramFolder {
     name: "containerd",
     field: "spec.registry.containerdDataDir",
@@ -22,7 +22,7 @@ pub const DATA: ProgramFolder = ProgramFolder {
         folder => folder,
     },
     settings: "/etc/containerd/config.toml",
-    // Each plugin has a directory by its identifier.
+    // Each plugin has a directory named after its ID.
     names: "'io.containerd.*' tmpmounts",
 };
 
@@ -42,7 +42,7 @@ pub const CONTAINERD: Concern = Concern {
     components: &["containerd", "runc", "cni", "crictl"],
     kernel: |_| vec![KernelFeature::OVERLAY],
     room: |cluster| match cluster.spec.kubernetes.container_manager {
-        // It has its own images.
+        // Docker stores its images itself.
         ContainerManager::Docker => Vec::new(),
         _ => vec![FilledFolder { folder: (DATA.path)(cluster).into(), with: FilledBy::PulledImages }],
     },
@@ -72,7 +72,7 @@ pub const CONTAINERD: Concern = Concern {
     ..NOTHING
 };
 
-/// containerd, runc, CNI plugins and crictl, running; [`super::mirrors()`] lets them pull from the private registry.
+/// Installs and starts containerd, with runc, the CNI plugins and crictl. [`super::mirrors()`] configures pulls from the private registry.
 fn install(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     let unit = inputs.templates.render("containerd.service", json!({}))?;
     let merged = containerd_config(inputs)?;
@@ -123,7 +123,7 @@ fn install(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     ))
 }
 
-/// `config.toml`, configuration version 3 (containerd 2.0 and later), with the user's tables laid over.
+/// Returns `config.toml` in configuration version 3 (containerd 2.0 and later), with the user's tables merged on top.
 fn containerd_config(inputs: &Inputs) -> Result<Value, InstallError> {
     let spec = &inputs.cluster.spec;
     let systemd = super::has_systemd_cgroups(inputs.cluster);
@@ -136,7 +136,7 @@ fn containerd_config(inputs: &Inputs) -> Result<Value, InstallError> {
     };
     let mut runtimes = json!({ "runc": runtime("/usr/local/sbin/runc") });
     if spec.kubernetes.nvidia_runtime {
-        // Where the packages of the NVIDIA Container Toolkit put it.
+        // The path used by the NVIDIA Container Toolkit packages.
         runtimes["nvidia"] = runtime("/usr/bin/nvidia-container-runtime");
     }
     let base = json!({
@@ -147,8 +147,8 @@ fn containerd_config(inputs: &Inputs) -> Result<Value, InstallError> {
             "io.containerd.cri.v1.images": {
                 "pinned_images": { "sandbox": inputs.image_of_release("registry.k8s.io/pause")? },
                 "registry": { "config_path": CERTS },
-                // Without it an image counts as pulled up to half a minute before its files are on the disk, and a host that
-                // loses its power meanwhile has empty ones permanently.
+                // Without this, an image counts as pulled up to 30 seconds before its files reach the disk. A power loss in that time
+                // leaves them permanently empty.
                 "image_pull_with_sync_fs": true,
             },
             "io.containerd.cri.v1.runtime": {

@@ -1,9 +1,9 @@
-//! Docker, and cri-dockerd between it and the kubelet.
+//! Docker, with cri-dockerd between it and the kubelet.
 //!
-//! Docker runs its containers in the containerd that every node has; see [`super::containerd`]. What is Docker's own has names that no
-//! other Docker on the host has, as in [`crate::install::docker`], which is about Harbor's.
+//! Docker runs its containers in the containerd that every node has; see [`super::containerd`]. Its own files and services share no names
+//! with any other Docker on the host, as with Harbor's Docker in [`crate::install::docker`].
 //!
-//! containerd's mirrors are not Docker's: `kk` runs there as a proxy that asks them; see [`crate::image::docker`].
+//! Docker does not use containerd's mirrors, so `kk` runs on the node as a proxy for them; see [`crate::image::docker`].
 
 use std::collections::BTreeSet;
 
@@ -22,25 +22,25 @@ use crate::install::templates::embedded;
 use crate::install::unsupported::Refusals;
 use crate::install::{Inputs, InstallError, config, shell};
 
-/// Settings of the engine, and what the proxy keeps.
+/// The directory for the engine's configuration and the proxy's state.
 pub const SETTINGS: &str = "/etc/cri-docker";
 
-/// There on a node that had Docker when it was adopted. It goes with the settings. Facts tell of it.
+/// Marks a node that had Docker when it was adopted. It is removed with the configuration, and reported in the host facts.
 pub const ADOPTED: &str = "/etc/cri-docker/adopted";
 
-/// Its programs. A client of somebody else's may lie among those of all users.
+/// The directory for Docker's binaries. The system-wide directory may contain another Docker client.
 const PROGRAMS: &str = "/usr/local/libexec/cri-docker";
-/// `kk` itself.
+/// A copy of the `kk` binary.
 const PROXY: &str = "/usr/local/libexec/cri-docker/kk-registry-proxy";
 const PROXY_PORT: u16 = 10244;
 
-/// Where people find the client, as long as nobody else has put one there.
+/// The path of the client for users, unless another client is already there.
 const CLIENT: &str = "/usr/local/bin/docker";
 
-/// Its services, in the order in which they start.
+/// The services, in start order.
 pub const SERVICES: &[&str] = &["registry-proxy", "node-docker", "cri-docker"];
 
-/// Where it keeps images and containers.
+/// The directory for images and containers.
 pub const DATA: ProgramFolder = ProgramFolder {
     name: "docker-engine",
     field: "spec.registry.dockerDataDir",
@@ -83,14 +83,14 @@ pub const DOCKER: Concern = Concern {
     ..NOTHING
 };
 
-/// The Docker that an adopted node had before runs no more. On other hosts nothing happens.
+/// Stops the previous Docker of an adopted node. Does nothing on other hosts.
 pub fn no_earlier_docker() -> Part {
     let values = shell::values(&[("mark", ADOPTED)]);
     let script = |call: &str| format!("{values}{}{call}", include_str!("earlier_docker.sh"));
     Part::command("Stop the Docker that kk did not start", script("kk_has_ended"), script("kk_end"))
 }
 
-/// The client is on the path no more, if it was ours.
+/// Removes the client from the path if kk installed it.
 pub fn no_client() -> Part {
     Part::command(
         "Take Docker's client off the path",
@@ -99,7 +99,7 @@ pub fn no_client() -> Part {
     )
 }
 
-/// The network namespaces of Docker are mounted no more; those of another Docker stay.
+/// Unmounts Docker's network namespaces, but not those of another Docker.
 pub(super) fn no_mounts() -> Part {
     let mounts = "awk '$5 ~ \"^/run/docker/\" { print $5 }' /proc/self/mountinfo";
     Part::command(
@@ -122,7 +122,7 @@ fn refuses(cluster: &Cluster, found: &mut Refusals) {
             ),
         );
     }
-    // Docker writes them in a form and to a place of its own.
+    // Docker writes container logs in its own format and location.
     found.when(
         cluster.spec.logging.enabled,
         "spec.logging.enabled",
@@ -130,13 +130,13 @@ fn refuses(cluster: &Cluster, found: &mut Refusals) {
     );
 }
 
-/// Whether Docker needs no network but its proxy. Settings of a site may have it send logs to another host.
+/// Whether Docker needs no network access except its proxy. A site's configuration may send logs to another host.
 fn has_local_logs(settings: &str) -> bool {
     let settings: Value = serde_json::from_str(settings).unwrap_or_default();
     matches!(settings["log-driver"].as_str(), None | Some("json-file" | "local" | "journald"))
 }
 
-/// Docker, its proxy and the adapter, running.
+/// Installs and starts Docker, its proxy and cri-dockerd.
 fn install(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     let cluster = inputs.cluster;
     let allowed: BTreeSet<&String> =

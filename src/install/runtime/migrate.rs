@@ -1,4 +1,4 @@
-//! A node that leaves Docker for containerd. What it had in Docker is gone afterwards; pods are recreated.
+//! Migrates a node from Docker to containerd. Docker's data is deleted, and pods are recreated.
 
 use std::time::Duration;
 
@@ -10,7 +10,7 @@ use crate::install::kubernetes::KUBECTL;
 use crate::install::shell::patiently;
 use crate::install::{Inputs, InstallError, folders, kubernetes};
 
-/// The files in which a kubelet is told where its runtime is: by kubeadm before 1.34, and since.
+/// The files that configure the kubelet's runtime endpoint, before and since kubeadm 1.34.
 const TOLD: &str =
     "/var/lib/kubelet/kubeadm-flags.env /var/lib/kubelet/instance-config.yaml /var/lib/kubelet/config.yaml";
 
@@ -20,7 +20,7 @@ const DOCKERS: &str = ContainerManager::Docker.socket();
 /// The annotation by which kubeadm finds the runtime of a node.
 const ANNOTATION: &str = "kubeadm.alpha.kubernetes.io/cri-socket";
 
-/// The kubelet and the pods of a node with Docker end, and Docker goes with its data.
+/// Stops the kubelet and the pods, and removes Docker with its data.
 pub fn leave_docker(cluster: &Cluster) -> Step {
     let script = |call: &str| format!("kk_socket={DOCKERS}\n{}{call}", include_str!("leave_docker.sh"));
     let mut parts = vec![
@@ -29,13 +29,13 @@ pub fn leave_docker(cluster: &Cluster) -> Step {
     ];
     parts.extend(SERVICES.iter().rev().map(|name| Part::stopped(format!("{name}.service"))));
     parts.extend([docker::no_client(), docker::no_mounts(), folders::emptied(cluster, &DATA)]);
-    // Last of all the directory that tells that the host has had Docker.
+    // Remove last the directory that shows that the host had Docker.
     let paths = DOCKER.leaves.paths.iter().rev();
     parts.extend(paths.map(|path| Part::Absent(Absent { path: (*path).into() })));
     Step::new("runtime/leave-docker", "Remove Docker", parts)
 }
 
-/// The kubelet speaks to containerd, and runs.
+/// Points the kubelet at containerd and starts it.
 pub fn kubelet(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     let others = "unix://(/var)?/run/(cri-dockerd|dockershim)\\.sock";
     let led = Part::command(
@@ -47,7 +47,7 @@ pub fn kubelet(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     Ok(Step::new("runtime/kubelet", "Start the kubelet with containerd", vec![led, runs]))
 }
 
-/// kubeadm looks for containerd on this node.
+/// Annotates the node so that kubeadm uses containerd.
 pub fn recorded(node: &str) -> Step {
     let (word, annotation) = (quote(node), ANNOTATION.replace('.', "\\."));
     let part = Part::command(

@@ -1,4 +1,4 @@
-//! Every source registry, mirrored by the private one: containerd's `hosts.toml`.
+//! containerd's `hosts.toml` files, which make the private registry a mirror of every source registry.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -18,19 +18,19 @@ use crate::image::tls::{Identity, RegistryTls};
 use crate::install::certs::names_all;
 use crate::install::{Inputs, InstallError, registry};
 
-/// A directory for each registry.
+/// Contains one directory per registry.
 pub(super) const CERTS: &str = "/etc/containerd/certs.d";
 
 /// The registry that `spec.registry.registryMirrors` mirror.
 const DOCKER_HUB: &str = "docker.io";
 
-/// A registry that containerd asks, as `hosts.toml` has it.
+/// A registry host entry in `hosts.toml`.
 #[derive(Clone, Debug, Default, Serialize)]
 struct AskedRegistry {
     url: String,
-    /// The URL is that of its API, with `/v2`; else containerd adds that.
+    /// The URL includes the API path `/v2`; otherwise containerd appends it.
     api: bool,
-    /// A file on the host, as those of `client`.
+    /// A path on the host, like those in `client`.
     ca: Option<String>,
     client: Option<ClientFiles>,
     skip_verify: bool,
@@ -43,11 +43,10 @@ struct ClientFiles {
     key: String,
 }
 
-/// One `hosts.toml` for each registry that the bundle's images come from, one for the private registry under its own
-/// name, and one for all others, so that a name that is nowhere mirrored is not looked up outside either.
+/// Writes one `hosts.toml` per source registry of the bundle's images, one for the private registry's own name, and a default one, so that
+/// unmirrored names are not looked up externally either.
 ///
-/// containerd reads them at each pull. The registry must serve nodes by then: on a node that runs pods, a pull may come at
-/// any time.
+/// containerd reads them on each pull. The registry must already serve nodes, because a node with pods may pull at any time.
 pub fn mirrors(inputs: &Inputs) -> Result<Step, InstallError> {
     let parts = match registry::for_nodes(inputs.cluster, inputs.registry, inputs.keys) {
         Some(access) => mirrors_to(inputs, &access)?,
@@ -56,7 +55,7 @@ pub fn mirrors(inputs: &Inputs) -> Result<Step, InstallError> {
     Ok(Step::new("runtime/mirrors", "Configure nodes to pull from the private registry", parts))
 }
 
-/// The registries that the images of a bundle are named after. Each becomes the name of a directory.
+/// Returns the registries in the names of a bundle's images. Each becomes a directory name.
 fn sources_of(inventory: &Inventory) -> BTreeSet<&str> {
     let sources = inventory.images.iter().filter_map(|image| image.reference.split('/').next());
     sources.filter(|source| names::is_host_with_port(source)).collect()
@@ -67,7 +66,7 @@ fn is_asked_itself(cluster: &Cluster, source: &str) -> bool {
     registry.auths.contains_key(source) || registry.insecure_registries.iter().any(|name| name == source)
 }
 
-/// The source registries of an application's bundle for which the platform's bundle has given the nodes no mirror.
+/// Returns the source registries of an application bundle for which the platform bundle configured no mirror on the nodes.
 pub fn unmirrored(cluster: &Cluster, application: &Inventory, platform: Option<&Inventory>) -> Vec<String> {
     let mut mirrored = platform.map(sources_of).unwrap_or_default();
     mirrored.extend(cluster.spec.registry.remote_mirrors.keys().map(String::as_str));
@@ -76,7 +75,7 @@ pub fn unmirrored(cluster: &Cluster, application: &Inventory, platform: Option<&
     sources_of(application).into_iter().filter(is_new).map(str::to_owned).collect()
 }
 
-/// Of the files of [`mirrors`], only those for these source registries.
+/// Like [`mirrors`], but writes only the files for these source registries.
 pub fn mirrors_for(inputs: &Inputs, sources: &[String]) -> Result<Step, InstallError> {
     let mut step = mirrors(inputs)?;
     let is_wanted = |path: &str| sources.iter().any(|source| Path::new(path).starts_with(format!("{CERTS}/{source}")));
@@ -119,7 +118,7 @@ fn mirrors_to(inputs: &Inputs, access: &RegistryAccess) -> Result<Vec<Part>, Ins
     sources.remove(private.as_str());
     let mut folders: Vec<(String, String)> =
         sources.into_iter().map(|source| (source.to_owned(), format!("{top}/{}", registry::folder(source)))).collect();
-    // Images that are named by the private registry have its directory in their names.
+    // Images named after the private registry already include its path prefix.
     folders.push((private, "/v2".into()));
     folders.push(("_default".into(), top));
     for (source, folder) in folders {
@@ -139,7 +138,7 @@ fn mirrors_to(inputs: &Inputs, access: &RegistryAccess) -> Result<Vec<Part>, Ins
     Ok(parts)
 }
 
-/// Templates of sites that were made from the first one know a single server, whose fields have no name before them.
+/// Renders `hosts.toml`. Site templates derived from the first version of the template expect a single server, with unprefixed field names.
 fn hosts_toml(inputs: &Inputs, values: &Value) -> Result<String, InstallError> {
     let source = inputs.templates.source("hosts.toml").unwrap_or_default();
     let is_former = !source.contains("server.url") && source.contains("server");
@@ -153,8 +152,8 @@ fn hosts_toml(inputs: &Inputs, values: &Value) -> Result<String, InstallError> {
     inputs.templates.render("hosts.toml", values)
 }
 
-/// The registry's name leads to its first host. Where there are several, each is asked by its address, in their order, unless the
-/// registry has a certificate of the cluster file that does not name their addresses.
+/// The registry's name resolves to its first host. With several hosts, each is tried by address, in order, unless a certificate from the
+/// cluster file does not cover their addresses.
 fn on_each_host(inputs: &Inputs, server: &AskedRegistry, folder: &str) -> Vec<AskedRegistry> {
     let (hosts, port) = (inputs.cluster.registry_hosts(), registry::port_for_nodes(inputs.cluster));
     let addresses: Vec<&str> = hosts.iter().map(|host| host.internal_ipv4()).collect();
@@ -165,7 +164,7 @@ fn on_each_host(inputs: &Inputs, server: &AskedRegistry, folder: &str) -> Vec<As
     addresses.into_iter().map(at).collect()
 }
 
-/// The mirrors that the cluster file names for a source registry. They are asked for what the private registry does not have.
+/// Returns the cluster file's mirrors for a source registry. They are the fallback for images that the private registry lacks.
 fn mirrors_of(inputs: &Inputs, source: &str) -> Vec<AskedRegistry> {
     let registry = &inputs.cluster.spec.registry;
     let of_hub = registry.registry_mirrors.iter().filter(|_| source == DOCKER_HUB);
@@ -178,7 +177,7 @@ fn mirrors_of(inputs: &Inputs, source: &str) -> Vec<AskedRegistry> {
     asked.collect()
 }
 
-/// Registries that the site has besides: each is asked itself.
+/// Configures the site's other registries, which are contacted directly.
 fn others(inputs: &Inputs) -> Result<Vec<Part>, InstallError> {
     let registry = &inputs.cluster.spec.registry;
     let private = inputs.cluster.registry_name().unwrap_or_default();
@@ -198,7 +197,7 @@ fn others(inputs: &Inputs) -> Result<Vec<Part>, InstallError> {
     Ok(parts)
 }
 
-/// What `spec.registry.auths` says of a registry that is not the private one.
+/// Returns the `spec.registry.auths` settings for a registry other than the private one.
 fn besides(inputs: &Inputs, name: &str) -> AskedRegistry {
     let Some(auth) = inputs.cluster.spec.registry.auths.get(name) else { return AskedRegistry::default() };
     let tls = inputs.keys.registries.get(name);
@@ -212,7 +211,7 @@ fn besides(inputs: &Inputs, name: &str) -> AskedRegistry {
     }
 }
 
-/// The files that [`besides`] names.
+/// Returns the certificate files that [`besides`] refers to.
 fn certificates(inputs: &Inputs) -> Vec<Part> {
     let private = inputs.cluster.registry_name();
     let mut parts = Vec::new();
@@ -243,7 +242,7 @@ impl ClientFiles {
     }
 }
 
-/// How containerd reaches a registry. It may have a password in it.
+/// Returns the directory and `hosts.toml` for a registry. The file may contain a password.
 fn settings(source: &str, text: String) -> [Part; 2] {
     [
         private_folder(&format!("{CERTS}/{source}")),
@@ -260,7 +259,7 @@ fn private_folder(path: &str) -> Part {
     Part::Directory(Directory { path: path.into(), mode: 0o700, owner: "root".into() })
 }
 
-/// An account, as a header of HTTP has it (RFC 7617).
+/// Encodes credentials for HTTP Basic authentication (RFC 7617).
 fn basic(username: &str, password: &SecretString) -> String {
     format!("Basic {}", BASE64.encode(format!("{username}:{}", password.expose_secret())))
 }

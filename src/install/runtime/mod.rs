@@ -1,4 +1,4 @@
-//! The container runtime. Each that `kk` installs is a file of this directory, and a line of [`of`].
+//! The container runtime. Each runtime that `kk` installs has a file in this directory and a line in [`of`].
 
 pub mod containerd;
 pub mod docker;
@@ -17,10 +17,10 @@ use crate::cluster::{Cluster, ContainerManager, Host};
 use crate::host::part::Part;
 use crate::host::{Step, quote};
 
-/// Every part of a runtime that `kk` installs.
+/// All runtime components that `kk` installs.
 pub const ALL: [&Concern; 2] = [&containerd::CONTAINERD, &docker::DOCKER];
 
-/// The parts of the runtime of a cluster file, in the order in which they are installed; none for one that `kk` does not install.
+/// Returns the components of a runtime in installation order; empty if `kk` does not install it.
 pub fn of(manager: ContainerManager) -> &'static [&'static Concern] {
     match manager {
         ContainerManager::Containerd => &[&containerd::CONTAINERD],
@@ -30,7 +30,7 @@ pub fn of(manager: ContainerManager) -> &'static [&'static Concern] {
     }
 }
 
-/// Whether systemd manages the control groups of containers, as it does for the kubelet.
+/// Whether containers use the systemd cgroup driver, like the kubelet.
 fn has_systemd_cgroups(cluster: &Cluster) -> bool {
     cluster.spec.kubernetes.kubelet_configuration.get("cgroupDriver").and_then(Value::as_str) != Some("cgroupfs")
 }
@@ -55,7 +55,7 @@ pub const RUNTIME: Concern = Concern {
     ..NOTHING
 };
 
-/// The runtime of the cluster file on a host.
+/// Installs the cluster file's runtime on a host.
 pub fn install(inputs: &Inputs, host: &Host) -> Result<Vec<Step>, InstallError> {
     let parts = of(inputs.cluster.spec.kubernetes.container_manager);
     parts.iter().filter_map(|part| (part.install)(inputs, host).transpose()).collect()
@@ -69,7 +69,7 @@ fn refuses(cluster: &Cluster, found: &mut Refusals) {
         found.choice("spec.kubernetes.containerManager", kubernetes.container_manager.name(), &installed);
     }
     let (endpoint, socket) = (kubernetes.container_runtime_endpoint.as_str(), kubernetes.container_manager.socket());
-    // KubeKey writes /var/run, which leads to /run.
+    // KubeKey writes /var/run, which is a symlink to /run.
     let plain = endpoint.trim_start_matches("unix://").trim_start_matches("/var");
     found.when(
         !endpoint.is_empty() && plain != socket.trim_start_matches("unix://"),
@@ -101,7 +101,7 @@ fn refuses(cluster: &Cluster, found: &mut Refusals) {
 
 const PULL: &str = include_str!("pull.sh");
 
-/// Places images on a host before kubelet asks for them.
+/// Pulls images on a host before the kubelet needs them.
 pub fn pull(references: &[String]) -> Step {
     let parts = references
         .iter()

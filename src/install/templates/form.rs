@@ -1,10 +1,10 @@
-//! The form that a template's text has, and how a value is written in it at the place where it stands.
+//! Template file formats, and how a value is escaped for its position in each.
 
 use crate::host::{
     haproxy_escaped, haproxy_word, is_simple, quote, string_literal, unit_escaped, unit_word, yaml_scalar,
 };
 
-/// Who reads what a template makes.
+/// The format of a template's output.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TemplateFormat {
     Shell,
@@ -12,27 +12,27 @@ pub enum TemplateFormat {
     Toml,
     Yaml,
     Haproxy,
-    /// Settings of the kernel, which know no quotes.
+    /// Kernel settings, which have no quoting.
     Lines,
 }
 
-/// Where a value stands.
+/// The syntactic position of a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ValuePosition {
     Bare,
-    /// Between the brackets of a list or a map of YAML, where a comma ends a text.
+    /// In a YAML flow sequence or mapping, where a comma ends a scalar.
     Flow,
     Double,
-    /// In double quotes on a command line of systemd, where variables are replaced.
+    /// In double quotes on a systemd command line, where variables are expanded.
     DoubleOfCommand,
     Single,
     Comment,
-    /// Where quotes are letters like others: a here-document, a block of YAML, a plain setting of systemd.
+    /// Where quotes are ordinary characters: a here-document, a YAML block, a plain systemd setting.
     Literal,
 }
 
 impl TemplateFormat {
-    /// The form of the template with this name.
+    /// Returns the format of the template with this name.
     pub fn of(name: &str) -> Self {
         match name.rsplit_once('.').map_or("", |(_, ending)| ending) {
             "sh" => Self::Shell,
@@ -45,10 +45,8 @@ impl TemplateFormat {
         }
     }
 
-    /// Writes a value so that its reader finds exactly this value there; `whole`: nothing else belongs to its word.
-    ///
-    /// # Errors
-    /// What is wrong with the place, for a value that cannot stand there.
+    /// Escapes a value so that the format's parser reads it back exactly. `whole` means that the value is the entire word. Fails with the
+    /// reason if the value cannot be represented at this position.
     pub fn write(self, value: &str, place: ValuePosition, whole: bool) -> Result<String, &'static str> {
         if value.contains('\0') {
             return Err("the value has a zero byte in it");
@@ -93,7 +91,7 @@ impl TemplateFormat {
     }
 }
 
-/// What stands between the quotes.
+/// Strips the surrounding quotes.
 fn inside(quoted: &str) -> &str {
     quoted.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).unwrap_or(quoted)
 }
@@ -109,7 +107,7 @@ fn escaped(value: &str, special: &[char]) -> String {
     out
 }
 
-/// For places that know no escapes.
+/// For positions that have no escapes.
 fn as_it_is(value: &str) -> Result<String, &'static str> {
     let breaks = |letter: char| letter.is_control() || matches!(letter, '\u{2028}' | '\u{2029}' | '\u{feff}');
     match value.contains(breaks) || value.ends_with('\\') {
@@ -118,7 +116,7 @@ fn as_it_is(value: &str) -> Result<String, &'static str> {
     }
 }
 
-/// A comment ends with its line.
+/// Keeps a value on one line, because a comment ends at the line break.
 fn on_one_line(value: &str) -> String {
     let ends = |letter: char| letter.is_control() || matches!(letter, '\u{2028}' | '\u{2029}');
     value.trim_end_matches('\\').chars().map(|letter| if ends(letter) { ' ' } else { letter }).collect()

@@ -1,35 +1,35 @@
-//! Where in a text a value stands: in quotes, in a comment, or by itself.
+//! Determines the position of a value in a text: quoted, in a comment, or bare.
 //!
-//! Each reader knows as much of its form as is needed for that, and goes over the text letter by letter.
+//! Each scanner reads the text one character at a time, and knows only as much of its format as this requires.
 
 use super::form::{TemplateFormat, ValuePosition};
 
-/// Goes over a text.
+/// Scans a text and tracks the current syntactic position.
 pub struct TemplateReader {
     form: TemplateFormat,
     quote: Option<char>,
     comment: bool,
-    /// The letter before is a backslash that takes the meaning of the next one.
+    /// The previous character is a backslash that escapes the next one.
     escaped: bool,
-    /// The letter before, or the end of a line.
+    /// The previous character, or a newline.
     last: char,
     /// The line so far.
     line: String,
-    /// Shell: what is open around here, `(` for a command in a text and `"` for a text. YAML: brackets.
+    /// The open constructs. Shell: `(` for a command substitution in a string, `"` for a string. YAML: brackets.
     open: Vec<char>,
     here: HereDocument,
-    /// YAML: the indentation of the key whose block this is.
+    /// YAML: the indentation of the key that owns the current block.
     block: Option<usize>,
-    /// Systemd: whether the line goes on with that of before, which was a command line.
+    /// systemd: whether this line continues a command line.
     command: bool,
 }
 
-/// What is known of here-documents of the shell.
+/// The scanner's state for shell here-documents.
 #[derive(Default)]
 struct HereDocument {
-    /// The word behind `<<`, as far as it was read.
+    /// The word after `<<`, as far as it has been read.
     named: Option<String>,
-    /// It begins with the next line, or has begun, and ends with this line.
+    /// The terminating line of a here-document that starts on the next line or has already started.
     end: Option<String>,
     begun: bool,
 }
@@ -50,7 +50,7 @@ impl TemplateReader {
         }
     }
 
-    /// Goes over this text.
+    /// Scans this text.
     pub fn read(&mut self, text: &str) {
         for letter in text.chars() {
             match self.form {
@@ -69,13 +69,13 @@ impl TemplateReader {
         }
     }
 
-    /// A value was written here.
+    /// Notes that a value was written at the current position.
     pub fn pass_value(&mut self) {
         self.last = 'x';
         self.line.push('x');
     }
 
-    /// Where a value that comes now stands.
+    /// Returns the position of a value inserted now.
     pub fn place(&self) -> ValuePosition {
         match (self.form, self.quote) {
             _ if self.comment => ValuePosition::Comment,
@@ -92,7 +92,7 @@ impl TemplateReader {
         }
     }
 
-    /// Whether nothing of the word stands before this, in YAML.
+    /// YAML: whether the current position is at the start of a word.
     pub fn is_fresh(&self) -> bool {
         let before = self.line.trim_end_matches(' ');
         let gap = before.len() < self.line.len();
@@ -123,7 +123,7 @@ impl TemplateReader {
         }
     }
 
-    /// Quotes anywhere, comments anywhere: TOML and HAProxy.
+    /// Scans TOML and HAProxy, where quotes and comments may appear anywhere.
     fn plain(&mut self, letter: char) {
         let escapes = self.quote != Some('\'') && (self.form == TemplateFormat::Haproxy || self.quote.is_some());
         if std::mem::take(&mut self.escaped) || self.comment {
@@ -172,7 +172,7 @@ impl TemplateReader {
             (_, Some(quote)) if quote == letter => self.quote = None,
             (_, Some(_)) => {}
             ('"' | '\'', None) if self.is_fresh() => self.quote = Some(letter),
-            // Two of them within single quotes are one that belongs to the text.
+            // Within single quotes, two quotes are one literal quote.
             ('\'', None) if self.last == '\'' => self.quote = Some(letter),
             ('#', None) if self.last.is_whitespace() => self.comment = true,
             ('[' | '{', None) if !self.open.is_empty() || self.is_fresh() => self.open.push(letter),
@@ -215,7 +215,7 @@ impl TemplateReader {
     }
 }
 
-/// Whether a text of YAML at this place ends where this stands behind it.
+/// Whether a YAML scalar at this position ends when it is followed by `behind`.
 pub fn ends_here(place: ValuePosition, behind: &str) -> bool {
     let next = behind.trim_start_matches(' ');
     let gap = next.len() < behind.len();

@@ -1,4 +1,4 @@
-//! Templates of a user's: with quotes around a value or without, its reader finds the value.
+//! User templates: the format's parser reads each value back exactly, whether or not the template quotes it.
 
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -31,7 +31,7 @@ const HOSTILE: &[&str] = &[
     "",
 ];
 
-/// What a template of this text makes in the place of a built-in one.
+/// Renders this text as an override of a built-in template.
 fn made(name: &str, text: &str, value: &str) -> Result<String, String> {
     let overrides = BTreeMap::from([(name.to_owned(), text.to_owned())]);
     let rendered = templates(&overrides).unwrap().render(name, json!({ "v": value, "list": [value], "n": 7 }));
@@ -49,7 +49,7 @@ fn a_shell_reads_the_value_in_any_quotes() {
                 Command::new(shell).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("the shell is there");
             child.stdin.take().unwrap().write_all(script.as_bytes()).unwrap();
             let output = child.wait_with_output().unwrap();
-            // A command in the place of words loses the line ends behind what it prints.
+            // Command substitution strips trailing newlines.
             let inner = value.trim_end_matches('\n');
             let expected =
                 format!("{value}\n{value}\n{value}\n{inner}\n--x={value}\n{value}\nit's\n{value}\n{value}\n7\n");
@@ -71,7 +71,7 @@ fn yaml_has_the_value_in_any_quotes() {
     let text = "# it's {{ v }}\na: {{ v }}\nb: \"{{ v }}\"\nc: [{{ v }}, \"{{ v }}\"]\nd: {e: {{ v }}, f: 1}\ng:\n  - {{ v }}\n\
                 h: |\n  it's \"\ni: {{ v }} # it's\nj: {{ list }}\nk: {{ v | tojson }}\nl: {{ n }}\nm: don't\n{{ v }}x: \"x{{ v }}\"\n";
     for value in HOSTILE {
-        // A key is the value alone.
+        // A key must consist of the value alone.
         let text = text.replace("{{ v }}x:", "z:");
         let yaml = made("registry.yaml", &text, value).unwrap();
         let expected = json!({

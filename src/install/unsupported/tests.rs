@@ -10,7 +10,7 @@ fn cluster(spec: &Value) -> Cluster {
     Cluster { name: "x".into(), spec, path: PathBuf::new() }
 }
 
-/// Every field of a schema below an address, structs and the elements of lists of structs included.
+/// Collects every field of a schema below a path, including structs and the elements of lists of structs.
 fn fields(root: &Value, schema: &Value, at: &str, found: &mut Vec<(String, Value)>) {
     let mut schema = schema;
     while let Some(name) = schema["$ref"].as_str().or_else(|| schema["anyOf"][0]["$ref"].as_str()) {
@@ -26,7 +26,7 @@ fn fields(root: &Value, schema: &Value, at: &str, found: &mut Vec<(String, Value
     }
 }
 
-/// Everything else that a field can be, where it is a choice; otherwise something else than what stands there.
+/// Returns the other values of an enum field, or else some value that differs from the current one.
 fn others(schema: &Value, now: &Value) -> Vec<Value> {
     let listed = |value: &Value| match value["enum"].as_array() {
         Some(values) => values.clone(),
@@ -57,9 +57,9 @@ fn other(schema: &Value, now: &Value) -> Value {
     }
 }
 
-/// The fields that are not refused when they are changed: the planner must act upon every one of these.
+/// The planner must implement every field that is not rejected when changed.
 ///
-/// Whoever adds a field to the file sees it appear here, and either teaches the planner or refuses it above.
+/// A new field shows up here, and must then be either implemented in the planner or rejected.
 #[test]
 fn every_field_is_acted_upon_or_refused() {
     let base = json!({
@@ -75,7 +75,7 @@ fn every_field_is_acted_upon_or_refused() {
     let mut all = Vec::new();
     fields(&root, &root["$defs"]["ClusterSpec"], "", &mut all);
     assert!(all.len() > 120, "{}", all.len());
-    // Settings of networks that are not chosen.
+    // Skip the settings of network plugins that are not selected.
     all.retain(|(at, _)| {
         !["/network/calico", "/network/kubeovn", "/network/hybridnet"].iter().any(|not| at.starts_with(not))
     });
@@ -84,7 +84,7 @@ fn every_field_is_acted_upon_or_refused() {
         let mut changed = base.clone();
         let (parent, key) = at.rsplit_once('/').unwrap();
         if changed.pointer(parent).is_none_or(Value::is_null) {
-            // Such as a rewrite of namespaces, which is not there by default.
+            // For example the namespace rewrite, which is absent by default.
             *changed.pointer_mut(parent.rsplit_once('/').unwrap().0).unwrap() = json!({});
             changed.pointer_mut(parent.rsplit_once('/').unwrap().0).unwrap()[parent.rsplit('/').next().unwrap()] =
                 json!({});

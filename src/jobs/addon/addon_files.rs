@@ -1,4 +1,4 @@
-//! What the addons of a cluster file consist of: charts, values and manifests, of the bundle or beside the cluster file.
+//! The files of a cluster file's addons: charts, values and manifests, from the bundle or next to the cluster file.
 
 use std::fs;
 use std::io::{self, Read};
@@ -26,40 +26,40 @@ use crate::yaml::{self, LoadError};
 /// Opens an entry of the bundle by its path.
 pub type OpenEntry<'a> = dyn Fn(&str) -> io::Result<Box<dyn Read + Send>> + Send + Sync + 'a;
 
-/// Reads what addons name.
+/// Reads the files that addons refer to.
 pub struct AddonFiles<'a> {
     inventory: &'a Inventory,
     open: &'a OpenEntry<'a>,
-    /// Paths in it are relative to its directory.
+    /// Paths in the cluster file are relative to its directory.
     cluster: &'a Cluster,
     folder: PathBuf,
-    /// Who may see the pages of monitoring; not needed to find images.
+    /// Access to the monitoring pages; not needed to find images.
     pages: Option<&'a MonitoringPages>,
-    /// Charts of the private registry.
+    /// Charts from the private registry.
     registry: RegistryCharts,
 }
 
 /// A chart's archive.
 pub struct ChartArchive {
     pub bytes: Vec<u8>,
-    /// Its path in the bundle, where it comes from there.
+    /// The path in the bundle, if the chart comes from there.
     pub carried: Option<String>,
 }
 
 /// Values of a chart.
 #[derive(Default)]
 pub struct Values {
-    /// Texts of files, the later over the earlier.
+    /// The contents of values files; later ones override earlier ones.
     pub files: Vec<String>,
     /// `key=value`
     pub set: Vec<String>,
 }
 
-/// What a path of manifests leads to.
+/// The result of resolving a manifest path.
 pub enum Manifests {
     Texts(Vec<String>),
     Missing,
-    /// An address, which nothing inside the gap is fetched from.
+    /// A URL, which is never fetched inside the air gap.
     Elsewhere,
 }
 
@@ -74,12 +74,12 @@ impl<'a> AddonFiles<'a> {
         Self { inventory, open, cluster, folder, pages, registry: RegistryCharts::new() }
     }
 
-    /// Also takes charts of the private registry.
+    /// Adds charts from the private registry.
     pub fn with(self, registry: RegistryCharts) -> Self {
         Self { registry, ..self }
     }
 
-    /// The chart of an addon; `None` where the bundle has none of this name and version.
+    /// Returns the chart of an addon; `None` if the bundle has none with this name and version.
     pub fn chart(&self, chart: &AddonChart) -> Result<Option<ChartArchive>, JobError> {
         if !chart.path.is_empty() {
             let bytes = match self.carried(&chart.path) {
@@ -98,7 +98,7 @@ impl<'a> AddonFiles<'a> {
         Ok(Some(ChartArchive { bytes: self.entry(&path)?, carried: Some(path) }))
     }
 
-    /// Values of an addon, as KubeKey takes them: a file, over it `key=value` pairs; or a mapping. (The latter is kk's.)
+    /// Returns an addon's values: a file overridden by `key=value` pairs, as in KubeKey, or a mapping, which is a kk extension.
     pub fn values(&self, addon: &Addon) -> Result<Values, JobError> {
         let mut values = Values::default();
         let Some(chart) = &addon.sources.chart else { return Ok(values) };
@@ -106,7 +106,7 @@ impl<'a> AddonFiles<'a> {
             values.files.push(chart.defaults.to_string());
         }
         if addon.implied == Some(Implied::Monitoring) {
-            // Whoever carries Grafana wants to see it.
+            // Enable Grafana if the bundle contains its image.
             let grafana =
                 self.inventory.images.iter().find(|one| one.reference.starts_with("docker.io/grafana/grafana:"));
             let named = |image: &Image| json!({ "images": { "grafana": image.reference } }).to_string();
@@ -124,7 +124,7 @@ impl<'a> AddonFiles<'a> {
                 }
             };
             let text = text(&path, bytes)?;
-            // Helm would name a copy of the file, and only once it installs the chart.
+            // Helm would report the error only at installation, and for a copy of the file.
             yaml::check_syntax(&path.display().to_string(), &text)
                 .map_err(|diagnostics| files::faulty(LoadError::Faulty { path, diagnostics }))?;
             values.files.push(text);
@@ -144,7 +144,7 @@ impl<'a> AddonFiles<'a> {
         prepared(self.cluster, self.inventory, whose, scripts)
     }
 
-    /// Files beside the cluster file, or plain files of the bundle.
+    /// Reads manifests from files next to the cluster file, or from plain files in the bundle.
     pub fn manifests(&self, path: &str) -> Result<Manifests, JobError> {
         if path.contains("://") {
             return Ok(Manifests::Elsewhere);
@@ -158,7 +158,7 @@ impl<'a> AddonFiles<'a> {
         })
     }
 
-    /// The path in the bundle of a plain file that is not beside the cluster file.
+    /// Returns the bundle path of a plain file that does not exist next to the cluster file.
     fn carried(&self, path: &str) -> Option<&'a str> {
         let inside = format!("files/{path}");
         let is_it = |file: &&PlainFile| file.entry.path == path || file.entry.path == inside;
@@ -166,12 +166,12 @@ impl<'a> AddonFiles<'a> {
         found.map(|file| file.entry.path.as_str())
     }
 
-    /// An entry of the bundle.
+    /// Opens an entry of the bundle.
     pub fn open(&self, path: &str) -> Result<Box<dyn Read + Send>, JobError> {
         (self.open)(path).map_err(|error| unreadable(path, error))
     }
 
-    /// The whole content of an entry of the bundle.
+    /// Reads a whole entry of the bundle.
     pub fn entry(&self, path: &str) -> Result<Vec<u8>, JobError> {
         let mut bytes = Vec::new();
         let reading = (self.open)(path).and_then(|entry| entry.take(LARGEST).read_to_end(&mut bytes));
@@ -179,7 +179,7 @@ impl<'a> AddonFiles<'a> {
         Ok(bytes)
     }
 
-    /// A chart's archive or directory beside the cluster file.
+    /// Reads a chart archive or directory next to the cluster file.
     fn on_disk(&self, path: &Path) -> Result<Vec<u8>, JobError> {
         if path.is_dir() {
             let wrong = |error| JobError::new(Kind::File, format!("{} is not a chart", path.display())).because(error);
@@ -193,19 +193,19 @@ fn unreadable(path: &str, error: io::Error) -> JobError {
     JobError::new(Kind::Bundle, format!("{path} of the bundle cannot be read")).because(error)
 }
 
-/// A file that the cluster file names.
+/// Reads a file that the cluster file refers to.
 fn read(path: &Path, what: DocumentKind) -> Result<Vec<u8>, JobError> {
     disk::read(path, what)
         .map_err(|error| JobError::new(Kind::File, format!("{} cannot be read", path.display())).because(error))
 }
 
-/// The text of a file that others wrote. No letter of it is guessed, as it would be installed.
+/// Decodes a user's file strictly. Invalid characters are not replaced, because the result would be installed.
 fn text(path: &Path, bytes: Vec<u8>) -> Result<String, JobError> {
     disk::decode(bytes)
         .map_err(|error| JobError::new(Kind::File, format!("{} cannot be read", path.display())).because(error))
 }
 
-/// The manifests of a directory, by name, not of the directories in it: what `kubectl apply -f FOLDER` takes.
+/// Reads the manifests in a directory in name order, without recursing, as `kubectl apply -f DIRECTORY` does.
 fn manifests_in(folder: &Path) -> Result<Vec<String>, JobError> {
     if documents::is_for_kustomize(folder) {
         let folder = folder.display();

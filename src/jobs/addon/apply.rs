@@ -1,4 +1,4 @@
-//! `kk addon apply`: addons alone, as `kk create cluster` installs them at its end; and `kk addon diff`, which shows what it would change.
+//! `kk addon apply` installs only the addons, as `kk create cluster` does at its end. `kk addon diff` shows what it would change.
 
 use std::time::Duration;
 
@@ -15,7 +15,7 @@ use crate::plan::{self, InstallExtent};
 use crate::run::Command;
 use crate::site::summary::WebPages;
 
-/// Verifies, checks, asks; then pushes the images of the bundle and installs these addons, all where none is named.
+/// Verifies, checks and asks for confirmation. Then pushes the bundle's images and installs the named addons, or all if none is named.
 pub async fn run(driver: &Driver, options: &InstallationOptions, names: &[String]) -> Result<Option<WebPages>, Halt> {
     let mut installation = Installation::begin(driver, Command::AddonApply, InstallExtent::Cluster, options).await?;
     let found = installation.found();
@@ -36,10 +36,10 @@ pub async fn run(driver: &Driver, options: &InstallationOptions, names: &[String
     Ok(WebPages::of(&installation.cluster, &installation.connected.site).filter(|_| releases.iter().any(has_pages)))
 }
 
-/// How long the API may take to go through all objects of an addon.
+/// The timeout for the API to process all objects of an addon.
 const PATIENCE: Duration = Duration::from_secs(300);
 
-/// Returns the name and the differences of each addon that has some.
+/// Returns the name and the differences of each addon that would change.
 pub async fn diff(
     driver: &Driver,
     options: &InstallationOptions,

@@ -1,5 +1,5 @@
-//! The images that a cluster's addons and a bundle's charts ask for: charts are rendered by the bundle's own helm, where
-//! somebody vouches for it; manifests are read as they are.
+//! Finds the images that a cluster's addons and a bundle's charts use. Charts are rendered with the bundle's helm if the bundle is trusted;
+//! manifests are read directly.
 
 use std::collections::BTreeSet;
 use std::io::{self, Read};
@@ -19,20 +19,20 @@ use crate::jobs::bundle::missing_content;
 use crate::plan::InstallExtent;
 use crate::plan::suffice::{self, ClusterNeeds};
 
-/// Opens a program's archive.
+/// Opens the archive of a binary.
 pub type OpenArchive = Box<dyn Fn() -> io::Result<Box<dyn Read + Send>> + Send + Sync>;
 
-/// Whether programs of a bundle may run on this machine; confined as they are, see [`crate::chart::confined`].
+/// Whether a bundle's binaries may run on this machine. They are sandboxed: see [`crate::chart::confined`].
 pub enum Programs {
     Trusted,
-    /// The bundle has none for this machine, and one was fetched for it: opens its archive.
+    /// The bundle has no binary for this machine, so one was downloaded; opens its archive.
     Fetched(OpenArchive),
-    /// They may not; half a sentence says why.
+    /// They may not run; contains the reason as a sentence fragment.
     Untrusted(String),
 }
 
 impl Programs {
-    /// Those of a bundle that the site was asked to accept: somebody must vouch for it.
+    /// Decides for a bundle submitted to the site: its binaries may run only if someone has vouched for the bundle.
     pub fn of(approval: &AcceptedBundle, cluster_file: &Path) -> Self {
         match &approval.accepted {
             Some(_) => Self::Trusted,
@@ -44,7 +44,7 @@ impl Programs {
     }
 }
 
-/// Adds to the needs what charts and manifests name.
+/// Adds the images used by charts and manifests to `needs`.
 pub async fn add(
     needs: &mut ClusterNeeds,
     cluster: &Cluster,
@@ -74,9 +74,9 @@ pub async fn add(
     Ok(())
 }
 
-/// Refuses a bundle that lacks an image of an addon, before any host is changed.
+/// Rejects a bundle that lacks an image of an addon, before any host is changed.
 ///
-/// Where the bundle's helm may not run on this machine, or cannot, nothing is refused: a guess would be no reason.
+/// If the bundle's helm may not or cannot run on this machine, nothing is rejected, because the images could only be guessed.
 pub async fn refuse_missing(
     cluster: &Cluster,
     inventory: &Inventory,
@@ -99,25 +99,25 @@ pub async fn refuse_missing(
     missing_content::verdict(&cluster.path, &suffice::report(&needs, inventory).missing)
 }
 
-/// Finds the images of charts, with the helm of a bundle.
+/// Finds the images of charts, using a bundle's helm.
 pub struct Renderer<'a> {
     cluster: &'a Cluster,
     inventory: &'a Inventory,
     programs: Programs,
     files: AddonFiles<'a>,
     events: &'a Events,
-    /// Whether default values are searched for images where charts are not rendered.
+    /// Whether to search the default values for images if a chart cannot be rendered.
     guesses: bool,
-    /// `None` before it was asked for; then what came of it.
+    /// Lazily initialized: `None` until first use.
     helm: Option<Option<Helm>>,
-    /// Why a helm that may be run cannot be run on this machine.
+    /// Why a trusted helm failed to run on this machine.
     pub failed: Option<HelmError>,
     /// What was found so far.
     pub found: NamedImages,
 }
 
 impl<'a> Renderer<'a> {
-    /// One that guesses where charts are not rendered.
+    /// Creates a renderer that guesses the images of charts that it cannot render.
     pub fn new(
         cluster: &'a Cluster,
         inventory: &'a Inventory,
@@ -130,8 +130,8 @@ impl<'a> Renderer<'a> {
         Self { cluster, inventory, programs, files, events, guesses: true, helm: None, failed: None, found }
     }
 
-    /// The addons of the cluster file with their values, and all other charts of the bundle with their defaults. Gives those of the
-    /// latter that cannot be rendered so, and why: their values may be for their user to choose.
+    /// Renders the cluster file's addons with their values, and all other bundle charts with their defaults. Returns those other charts
+    /// that fail to render, with the reason: they may need values from their user.
     pub async fn everything(&mut self) -> Result<Vec<(String, String)>, JobError> {
         let named = self.addons().await?;
         let mut unrendered = Vec::new();
@@ -145,7 +145,7 @@ impl<'a> Renderer<'a> {
         Ok(unrendered)
     }
 
-    /// Gives the paths in the bundle of the charts that addons name.
+    /// Renders the addons, and returns the bundle paths of their charts.
     async fn addons(&mut self) -> Result<BTreeSet<String>, JobError> {
         let mut named = BTreeSet::new();
         for addon in &self.cluster.spec.addons {
@@ -178,7 +178,7 @@ impl<'a> Renderer<'a> {
         Ok(())
     }
 
-    /// A chart with its default values. Gives the reason where it cannot be rendered, and its values are searched instead.
+    /// Renders a chart with its default values. If that fails, searches the values instead and returns the reason.
     pub async fn with_defaults(&mut self, because: &str, name: &str, chart: &[u8]) -> Result<Option<String>, JobError> {
         let reason = match self.render(chart, name, "default", Values::default()).await? {
             Rendered::Objects(text) => {
@@ -192,13 +192,13 @@ impl<'a> Renderer<'a> {
         Ok(reason)
     }
 
-    /// The archive of a chart that the bundle has.
+    /// Returns the archive of a chart in the bundle.
     pub fn carried_chart(&self, name: &str) -> Result<Vec<u8>, JobError> {
         let chart = self.inventory.charts.iter().find(|chart| chart.name == name);
         self.files.entry(chart.map_or("", |chart| &chart.entry.path))
     }
 
-    /// A release of a chart, with one text of values.
+    /// Renders a release of a chart with one values document.
     pub async fn with_values(
         &mut self,
         chart: &[u8],
@@ -250,8 +250,7 @@ impl<'a> Renderer<'a> {
         }
     }
 
-    /// Adds the images of what a chart renders to. Before an installation, what cannot be read of it is no reason to refuse it: Helm
-    /// decides.
+    /// Adds the images in a chart's rendered output. Before an installation, unparsable output is not an error: Helm decides.
     fn objects(&mut self, because: &str, chart: &str, text: &str) {
         if self.guesses {
             return self.found.objects(because, &format!("what chart {chart} renders to: "), text);
@@ -265,7 +264,7 @@ impl<'a> Renderer<'a> {
         }
     }
 
-    /// Says why charts are not rendered, and what is done instead.
+    /// Reports why charts are not rendered, and what is done instead.
     fn guessing(&self, why: &str) {
         if !self.guesses {
             return;
@@ -276,7 +275,7 @@ impl<'a> Renderer<'a> {
         self.events.emit(Event::Warning { message });
     }
 
-    /// The bundle's helm for this machine.
+    /// Unpacks the bundle's helm for this machine.
     fn unpack_helm(&mut self) -> Result<Option<Helm>, JobError> {
         let arch = own_arch();
         let (path, bytes) = match (&self.programs, self.inventory.component("helm", arch)) {
@@ -317,7 +316,7 @@ impl<'a> Renderer<'a> {
         Ok(())
     }
 
-    /// Plain manifests.
+    /// Adds the images of an addon's plain manifests.
     fn manifests_of(&mut self, addon: &Addon) -> Result<(), JobError> {
         let because = format!("addon {}", addon.name);
         for path in addon.sources.yaml.iter().flat_map(|yaml| &yaml.path) {
@@ -340,7 +339,7 @@ impl<'a> Renderer<'a> {
     }
 }
 
-/// What came of a rendering.
+/// The result of rendering a chart.
 pub enum Rendered {
     /// YAML documents.
     Objects(String),

@@ -1,4 +1,4 @@
-//! `kk addon list`: what the cluster file names, and what is installed.
+//! `kk addon list`: the addons in the cluster file, and the installed releases.
 
 use std::path::PathBuf;
 
@@ -10,7 +10,7 @@ use crate::files;
 use crate::install::release::HelmRelease;
 use crate::site::{ConnectOptions, Site};
 
-/// What the command was asked to do.
+/// The options of `kk addon list`.
 pub struct AddonListOptions {
     pub cluster_file: PathBuf,
     pub connect: ConnectOptions,
@@ -23,11 +23,11 @@ pub struct AddonRow {
     pub name: String,
     /// Whether the cluster file names it.
     pub named: bool,
-    /// `None` where it is not installed.
+    /// `None` if it is not installed.
     pub release: Option<HelmRelease>,
 }
 
-/// Asks the first control plane that answers.
+/// Lists the addons, using the first control plane that responds.
 pub async fn run(options: &AddonListOptions) -> Result<Vec<AddonRow>, JobError> {
     let cluster = files::cluster(&options.cluster_file)?;
     let site = Site::of_cluster(&cluster)?;
@@ -42,7 +42,7 @@ fn rows(named: Vec<String>, releases: Vec<HelmRelease>) -> Vec<AddonRow> {
     let mut rows: Vec<AddonRow> = missing.collect();
     rows.extend(releases.into_iter().map(|one| AddonRow {
         name: one.name.clone(),
-        // Manifests beside a chart are a release of their own.
+        // The manifests of an addon that also has a chart are a separate release.
         named: named.iter().any(|name| *name == one.name || format!("{name}-manifests") == one.name),
         release: Some(one),
     }));

@@ -1,7 +1,7 @@
-//! Addons: the verbs of `kk addon` ([`apply`], [`change`], [`list`]), and the way of an addon from the cluster file to a release.
+//! Addons: the subcommands of `kk addon` ([`apply`], [`change`], [`list`]), and the conversion of an addon to a release.
 //!
-//! [`presets`] completes addons that a bundle knows by name. [`addon_files`] reads what they consist of, also from the private
-//! registry ([`registry_charts`]), and [`releases`] makes releases of it. [`chart_images`] finds the images that they ask for.
+//! [`presets`] completes addons that a bundle knows by name. [`addon_files`] reads their files, also from the private registry
+//! ([`registry_charts`]), and [`releases`] turns them into releases. [`chart_images`] finds the images that they use.
 
 pub(super) mod addon_files;
 pub mod apply;
@@ -21,10 +21,10 @@ use crate::host::Script;
 use crate::install::release::{self, HelmRelease, Release};
 use crate::site::Hosts;
 
-/// How long a control plane may take to list its releases.
+/// The timeout for listing the releases on a control plane.
 const PATIENCE: Duration = Duration::from_secs(60);
 
-/// The releases of a cluster, and the control plane that told of them.
+/// Returns the control plane that responded, and the cluster's releases.
 async fn look(cluster: &Cluster, hosts: &Hosts) -> Result<(String, Vec<HelmRelease>), JobError> {
     let (mut said, mut without_helm) = (Vec::new(), None);
     for host in cluster.control_planes() {
@@ -49,14 +49,14 @@ async fn look(cluster: &Cluster, hosts: &Hosts) -> Result<(String, Vec<HelmRelea
         .hint("kk status shows whether the API answers"))
 }
 
-/// The addons that a cluster file names, with those that monitoring and logging stand for.
+/// Returns the names of the cluster file's addons, including those implied by monitoring and logging.
 fn named(cluster: &Cluster) -> Vec<String> {
     let implied: Vec<&str> = Implied::of(&cluster.spec).into_iter().map(Implied::name).collect();
     let others = cluster.spec.addons.iter().map(|addon| addon.name.as_str()).filter(|name| !implied.contains(name));
     implied.iter().copied().chain(others).map(str::to_owned).collect()
 }
 
-/// The releases of these addons, of all where none is named.
+/// Returns the releases of the named addons, or all if none is named.
 fn chosen(releases: Vec<Release>, names: &[String]) -> Result<Vec<Release>, JobError> {
     let known: Vec<String> = releases.iter().map(|one| one.name.clone()).collect();
     if let Some(name) = names.iter().find(|name| !known.contains(name)) {

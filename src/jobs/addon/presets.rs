@@ -1,4 +1,4 @@
-//! Addons that a cluster file names, and whose charts and settings the bundle has.
+//! Addons that a cluster file lists by name, and whose charts and settings come from the bundle.
 
 use std::io::Read;
 
@@ -10,15 +10,14 @@ use crate::cluster::{Addon, AddonChart, Cluster, Implied, NetworkPlugin};
 use crate::error::{JobError, Kind};
 use crate::preset::{self, Preset};
 
-/// The longest file of an addon that is read, in bytes.
+/// The maximum size of an addon's file, in bytes.
 const LONGEST: u64 = 1 << 20;
 
-/// Completes the addons of a cluster file that have no sources of their own, and puts before them what other parts of the file stand for.
-/// Without a network plugin of kk's, the first addon is that plugin, and stays the first: no pod becomes ready before it.
-/// What the bundle has no file of keeps its name alone, and is reported with all else that the bundle lacks.
+/// Completes the addons that have no sources of their own, and prepends the addons implied by other parts of the cluster file. If kk
+/// installs no network plugin, the first addon is the plugin and stays first, because no pod becomes ready without it. An addon without a
+/// file in the bundle keeps only its name, and is reported with everything else that the bundle lacks.
 ///
-/// # Errors
-/// A file of the bundle cannot be read.
+/// Fails if a file of the bundle cannot be read.
 pub fn complete(cluster: &mut Cluster, inventory: &Inventory, open: &OpenEntry<'_>) -> Result<(), JobError> {
     let mut named = std::mem::take(&mut cluster.spec.addons);
     let implied = Implied::of(&cluster.spec);
@@ -27,7 +26,7 @@ pub fn complete(cluster: &mut Cluster, inventory: &Inventory, open: &OpenEntry<'
         NetworkPlugin::None => named.extract_if(..named.len().min(1), is_network).next(),
         _ => None,
     };
-    // Who names one of them among the addons gives it settings of its own.
+    // Listing an implied addon explicitly gives it custom settings.
     let implied = implied.into_iter().map(|one| {
         let own = named.iter().position(|addon| addon.name == one.name()).map(|index| named.remove(index));
         Addon { name: one.name().into(), implied: Some(one), ..own.unwrap_or_default() }
@@ -45,7 +44,7 @@ pub fn complete(cluster: &mut Cluster, inventory: &Inventory, open: &OpenEntry<'
 
 fn fill(addon: &mut Addon, preset: Option<Preset>) {
     let mut chart = addon.sources.chart.take().unwrap_or_default();
-    // Whoever uses the addon counts on it.
+    // Users of the addon depend on it being ready.
     chart.wait = true;
     match preset {
         Some(preset) => {
@@ -61,7 +60,7 @@ fn fill(addon: &mut Addon, preset: Option<Preset>) {
     addon.sources.chart = Some(chart);
 }
 
-/// The bundle's file of an addon.
+/// Reads an addon's preset file from the bundle.
 fn read(name: &str, inventory: &Inventory, open: &OpenEntry<'_>) -> Result<Option<Preset>, JobError> {
     let path = format!("files/addons/{name}.yaml");
     if !inventory.files.iter().any(|file| file.entry.path == path) {

@@ -1,4 +1,4 @@
-//! Charts that a team has pushed into the private registry (`helm push`), for addons that name it as their `repo`.
+//! Charts pushed to the private registry (`helm push`), for addons that use it as their `repo`.
 
 use std::collections::BTreeMap;
 
@@ -14,18 +14,15 @@ use crate::jobs::registry::reach::open_tunnel;
 use crate::oci::Reference;
 use crate::site::Connected;
 
-/// Archives by the address of their chart; see [`address`].
+/// Chart archives by address; see [`address`].
 pub type RegistryCharts = BTreeMap<String, Vec<u8>>;
 
-/// Where a chart is in a registry.
+/// Returns a chart's address in a registry.
 pub fn address(chart: &AddonChart) -> String {
     format!("{}/{}:{}", chart.repo.trim_end_matches('/').trim_start_matches("oci://"), chart.name, tag(&chart.version))
 }
 
-/// Fetches all that the cluster file names, before any host is changed.
-///
-/// # Errors
-/// The registry does not answer, or has no such chart.
+/// Fetches all registry charts in the cluster file, before any host is changed. Fails if the registry does not respond or lacks a chart.
 pub async fn fetch(cluster: &Cluster, connected: &Connected) -> Result<RegistryCharts, JobError> {
     let charts = cluster.spec.addons.iter().filter_map(|addon| addon.sources.chart.as_ref());
     let wanted: Vec<&AddonChart> = charts.filter(|chart| cluster.has_in_registry(chart)).collect();

@@ -1,4 +1,4 @@
-//! The addons of a cluster file as releases of Helm.
+//! Converts the addons of a cluster file to Helm releases.
 
 use std::time::Duration;
 
@@ -13,10 +13,7 @@ use crate::error::{JobError, Kind};
 use crate::install::release::{HelmHome, Release, Tools, packed};
 use crate::yaml;
 
-/// All of them, in the order of the file.
-///
-/// # Errors
-/// A chart or a file is neither in the bundle nor beside the cluster file, or cannot be read.
+/// Returns all releases in file order. Fails if a chart or file is unreadable, or is neither in the bundle nor next to the cluster file.
 pub fn releases(cluster: &Cluster, files: &AddonFiles<'_>) -> Result<Vec<Release>, JobError> {
     let mut releases = Vec::new();
     for (index, addon) in cluster.spec.addons.iter().enumerate() {
@@ -49,7 +46,7 @@ pub fn releases(cluster: &Cluster, files: &AddonFiles<'_>) -> Result<Vec<Release
         }
         let texts = manifests(addon, files)?;
         if !texts.is_empty() {
-            // Beside a chart, the manifests are a release of their own.
+            // The manifests of an addon that also has a chart are a separate release.
             let name = match addon.sources.chart {
                 Some(_) => format!("{}-manifests", addon.name),
                 None => addon.name.clone(),
@@ -85,7 +82,7 @@ fn values(addon: &Addon, files: &AddonFiles<'_>) -> Result<Vec<SecretString>, Jo
     Ok(files.into_iter().map(SecretString::from).collect())
 }
 
-/// Objects with a key that is there twice, written once more with its last value, as kubectl has it. `None` where there are none.
+/// Rewrites objects with duplicate keys so that the last value wins, as in kubectl. `None` if there are no duplicates.
 fn without_repeated_keys(text: &str) -> Option<String> {
     let documents = documents::split(text);
     let is_repeated = |text: &String| documents::read(text).is_ok_and(|document| document.repeated.is_some());
@@ -100,7 +97,7 @@ fn without_repeated_keys(text: &str) -> Option<String> {
     Some(documents.into_iter().map(settled).collect::<Vec<_>>().join("---\n"))
 }
 
-/// What files of values say together, as Helm merges them: mappings key by key, all else as a whole.
+/// Merges values files as Helm does: mappings key by key, everything else replaced.
 fn merged(files: &[String]) -> Value {
     fn merge(below: &mut Value, above: Value) {
         match (below, above) {
@@ -113,7 +110,7 @@ fn merged(files: &[String]) -> Value {
         }
     }
     let mut all = Value::Null;
-    // What is no YAML was refused when it was read.
+    // Invalid YAML was already rejected when it was read.
     files.iter().filter_map(|text| yaml::open(text)).for_each(|one| merge(&mut all, one));
     all
 }

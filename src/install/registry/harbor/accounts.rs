@@ -1,4 +1,4 @@
-//! Who may do what in Harbor, and where images are in it.
+//! Harbor's accounts, permissions and projects.
 
 use std::collections::BTreeMap;
 
@@ -13,22 +13,22 @@ use crate::quantity::parse_quantity;
 /// Harbor's administrator.
 pub const ADMIN: &str = "admin";
 
-/// The site's file of its password, without the ending.
+/// The name of the site file with the administrator's password, without its extension.
 pub const ADMIN_FILE: &str = "harbor-admin";
 
-/// Robot accounts as clients log in with them. Harbor puts `robot$` before the names that they are made with.
+/// The login names of the robot accounts. Harbor prefixes the names they are created with by `robot$`.
 pub const OPERATOR: &str = "robot$kk-operator";
 pub const NODES: &str = "robot$kk-nodes";
 
 const PREFIX: &str = "robot$";
 
-/// Harbor writes passwords without quotes into a file that Compose reads, where these mean something.
+/// Harbor writes passwords unquoted into a file that Compose reads, where these characters are special.
 const UNFIT: [char; 6] = ['$', '#', '\'', '"', '\\', '`'];
 
-/// What every password must be: Harbor's own rule, and nothing that Compose reads as anything else.
+/// The password rule: Harbor's own, plus no characters that are special to Compose.
 pub(super) const RULE: &str = "Harbor needs 8 to 128 letters, digits and signs, with an upper-case letter, a lower-case letter and a digit; without blanks, quotes, $, # and backslashes.";
 
-/// Whether a password keeps to [`RULE`].
+/// Whether a password satisfies [`RULE`].
 pub fn fits(password: &str) -> bool {
     let has = |kind: fn(&char) -> bool| password.chars().any(|letter| kind(&letter));
     (8..=128).contains(&password.len())
@@ -38,7 +38,7 @@ pub fn fits(password: &str) -> bool {
         && has(char::is_ascii_digit)
 }
 
-/// The projects of these places in the registry and those of the cluster file, and the robot accounts of nodes and operator.
+/// Returns the projects for these registry paths and from the cluster file, and the robot accounts for nodes and the operator.
 pub fn wanted<'a>(
     cluster: &Cluster,
     places: impl Iterator<Item = &'a RegistryPath>,
@@ -65,10 +65,7 @@ pub fn wanted<'a>(
     }
 }
 
-/// Refuses to let Harbor remove tags of projects with images of the bundle, which are in these places.
-///
-/// # Errors
-/// A project with `keepTags` has such images.
+/// Fails if a project with `keepTags` contains bundle images (at `places`), because Harbor could delete their tags.
 pub fn check_projects(cluster: &Cluster, places: &[RegistryPath]) -> Result<(), InstallError> {
     let projects = &cluster.spec.registry.harbor.projects;
     let keeps = |project: &str| projects.get(project).is_some_and(|project| project.keep_tags.is_some());

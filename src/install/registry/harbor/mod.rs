@@ -1,7 +1,7 @@
-//! Harbor, by Docker Compose from its offline installer. Of that installer `kk` uses the images alone.
+//! Harbor, run with Docker Compose. `kk` uses only the images from Harbor's offline installer.
 //!
-//! Nodes pull, and the operator pushes, with robot accounts ([`accounts`]); the administrator's password stays on the
-//! operator's machine and the registry's host.
+//! Nodes pull, and the operator pushes, with robot accounts ([`accounts`]); the administrator's password stays on the operator's machine
+//! and the registry's host.
 
 mod accounts;
 mod peers;
@@ -37,17 +37,17 @@ pub use accounts::{ADMIN, ADMIN_FILE, NODES, OPERATOR, check_projects, fits as p
 pub use peers::{peers, share_data};
 pub use trivy::{JAVA, lacks_java};
 
-/// The directory of its Compose project; KubeKey has the same.
+/// The directory of the Compose project, the same as in KubeKey.
 const HOME: &str = "/opt/harbor";
 const UNIT: &str = "harbor.service";
-/// The CA of a storage service; `prepare` sees this directory.
+/// The CA of the storage service, in a directory that `prepare` can read.
 const S3_CA: &str = "/opt/harbor/ssl/storage-ca.crt";
 const SCRIPT: &str = concat!(include_str!("host.sh"), include_str!("upgrade.sh"));
 
-/// What `prepare` writes without quotes into files of several kinds.
+/// The characters that are safe in values that `prepare` writes unquoted into files of several formats.
 const PLAIN: fn(char) -> bool = |letter| letter.is_ascii_alphanumeric() || "/._-".contains(letter);
 
-/// Where it keeps images, database and keys.
+/// The directory for Harbor's images, database and keys.
 pub const DATA: ProgramFolder = ProgramFolder {
     name: "harbor",
     field: "spec.registry.registryDataDir",
@@ -120,7 +120,7 @@ const LOGS: &str = "/var/log/harbor";
 const RESTARTS: &str = "Harbor restarts with it";
 const MOVES: &str = "`kk` stops before it changes a Harbor that has its data elsewhere: data does not move by itself";
 
-/// The archive of its images, which stays; and once more while it is unpacked.
+/// Disk space for the archive of Harbor's images, which is kept, plus the same again during unpacking.
 const INSTALLER: u64 = 1_600 << 20;
 
 fn refuses(cluster: &Cluster, found: &mut Refusals) {
@@ -169,7 +169,7 @@ fn refuses(cluster: &Cluster, found: &mut Refusals) {
     }
 }
 
-/// Harbor, healthy.
+/// Installs Harbor and waits until it is healthy.
 fn install(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
     let cluster = inputs.cluster;
     let component = inputs.component("harbor", host)?;
@@ -233,7 +233,7 @@ fn install(inputs: &Inputs, host: &Host) -> Result<Step, InstallError> {
 /// `harbor.yml`.
 struct HarborYml {
     text: SecretString,
-    /// Changes with everything for which Harbor must restart. Of the passwords that count once there is nothing in it.
+    /// Changes whenever Harbor must restart. Excludes the passwords that are used only once.
     stamp: String,
 }
 
@@ -267,7 +267,7 @@ fn port(cluster: &Cluster) -> u16 {
     RegistryAddress::of(cluster).map_or(super::HTTPS, |address| address.port)
 }
 
-/// Certificate and key, where `prepare` takes them from.
+/// Returns the certificate and key files that `prepare` reads.
 fn pair(keys: &Keys) -> Result<[Part; 2], InstallError> {
     let pair = keys.registry()?;
     Ok([
@@ -276,7 +276,7 @@ fn pair(keys: &Keys) -> Result<[Part; 2], InstallError> {
     ])
 }
 
-/// The new pair, shown without a restart.
+/// Makes Harbor use the new certificate without a restart.
 pub(super) fn renewed(cluster: &Cluster, keys: &Keys) -> Result<Vec<Part>, InstallError> {
     let script = |call: &str| script(cluster, "", "", "", call);
     let mut parts = Vec::from(pair(keys)?);
@@ -285,7 +285,7 @@ pub(super) fn renewed(cluster: &Cluster, keys: &Keys) -> Result<Vec<Part>, Insta
     Ok(parts)
 }
 
-/// The registry asks its storage for these blobs, whatever it remembers of them.
+/// Drops these blobs from the registry's cache, so that it checks its storage for them.
 pub(super) fn forgotten(cluster: &Cluster, blobs: &BTreeSet<Digest>) -> Part {
     let all: Vec<String> = blobs.iter().map(Digest::to_string).collect();
     let script = |call: &str| script(cluster, "", "", "", &format!("{call} {}", all.join(" ")));
@@ -304,7 +304,7 @@ fn script(cluster: &Cluster, version: &str, installer: &str, settings: &str, cal
     )
 }
 
-/// Functions of the shell for a copy of Harbor's settings: see [`super::backup`].
+/// Returns the shell functions that back up Harbor's settings: see [`super::backup`].
 pub(super) fn backup(cluster: &Cluster) -> String {
     script(cluster, "", "", "", include_str!("backup.sh"))
 }

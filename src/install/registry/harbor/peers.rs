@@ -1,8 +1,8 @@
-//! Harbor on two hosts: two whole ones, each of which sends the other what is pushed to it; or two that share all of their data, where
-//! the site has a database, a Redis and a bucket for them.
+//! Harbor on two hosts: either two independent instances that replicate pushes to each other, or two that share all data, if the site
+//! provides a database, Redis and a bucket.
 //!
-//! Of the first kind, `kk` pushes to both, and accounts, quotas and settings are each Harbor's own. Of the second kind, what is done in
-//! one is done in both. Nodes pull from whichever answers.
+//! With independent instances, `kk` pushes to both, and each has its own accounts, quotas and settings. With shared data, a change in one
+//! applies to both. Nodes pull from whichever responds.
 
 use secrecy::{ExposeSecret, SecretString};
 
@@ -14,25 +14,24 @@ use crate::install::certs::Keys;
 use crate::install::registry::{Instance, administered, port_for_nodes};
 use crate::install::{InstallError, RegistryAccounts};
 
-/// The first release that checks another Harbor's certificate against a CA that it is given.
+/// The first release that can verify another Harbor's certificate against a given CA.
 const WITH_CA: (u64, u64) = (2, 15);
 
-/// Whether the Harbors of this cluster work on the same data.
+/// Whether the Harbor instances of this cluster share their data.
 pub fn share_data(cluster: &Cluster) -> bool {
     let registry = &cluster.spec.registry;
     registry.kind.is_harbor() && cluster.registry_hosts().len() > 1 && registry.harbor.keeps_nothing()
 }
 
-/// Harbor encrypts secrets in its database with a key of sixteen letters (`prepare`, `get_secret_key`). Harbors that share one need the
-/// same key; a password that the site keeps for a database of Harbor's own is used for nothing else there.
+/// Harbor encrypts secrets in its database with a 16-character key (`prepare`, `get_secret_key`), so instances that share a database need
+/// the same key. It is derived from the site's password for Harbor's built-in database, which is otherwise unused in this setup.
 pub(super) fn shared_key(accounts: &RegistryAccounts) -> Option<SecretString> {
     let secrets = accounts.harbor.as_ref()?;
     let hex = Digest::of(format!("harbor secretkey\n{}", secrets.database.expose_secret()).as_bytes()).hex();
     Some(SecretString::from(hex.chars().take(16).collect::<String>()))
 }
 
-/// Each Harbor with the other one that it sends images to; nothing for one host, and for two that share
-/// their data.
+/// Returns each Harbor with the peer it replicates to; empty for a single host or shared data.
 pub fn peers(cluster: &Cluster, accounts: &RegistryAccounts, keys: &Keys) -> Vec<(Instance, Peer)> {
     if share_data(cluster) {
         return Vec::new();
@@ -54,7 +53,7 @@ pub fn peers(cluster: &Cluster, accounts: &RegistryAccounts, keys: &Keys) -> Vec
     pairs.collect()
 }
 
-/// An older Harbor on two hosts could send nothing, or would have to believe any certificate.
+/// Rejects an older Harbor on two hosts: it could not replicate, or would have to trust any certificate.
 pub(super) fn check_release(cluster: &Cluster, version: &str) -> Result<(), InstallError> {
     let mut numbers = version.trim_start_matches('v').split('.').map_while(|part| part.parse::<u64>().ok());
     let release = (numbers.next().unwrap_or_default(), numbers.next().unwrap_or_default());

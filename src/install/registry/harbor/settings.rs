@@ -1,4 +1,4 @@
-//! What the cluster file says of Harbor's database, cache and storage, as `harbor.yml` has it.
+//! Converts the cluster file's settings for Harbor's database, cache and storage to `harbor.yml` values.
 
 use secrecy::{ExposeSecret, SecretString};
 use serde_json::{Value, json};
@@ -6,24 +6,24 @@ use serde_json::{Value, json};
 use crate::cluster::{Cluster, HarborDatabase, HarborRedis, HarborS3};
 use crate::digest::Digest;
 
-/// The region that S3 services without regions are asked for.
+/// The region used for S3 services that have no regions.
 const REGION: &str = "us-east-1";
 
-/// How a password is written.
+/// Formats a password.
 pub(super) type PasswordFormat<'a> = &'a dyn Fn(Option<&SecretString>) -> String;
 
-/// As it is, for the file itself.
+/// Returns the plain password, for the file itself.
 pub(super) fn plain(secret: Option<&SecretString>) -> String {
     secret.map(|secret| secret.expose_secret().to_owned()).unwrap_or_default()
 }
 
-/// A digest that changes with the password, and that nobody without `key` can try passwords on.
+/// Returns a digest that changes with the password and cannot be brute-forced without `key`.
 pub(super) fn digest(key: &SecretString, secret: Option<&SecretString>) -> String {
     Digest::of(format!("{}\n{}", key.expose_secret(), plain(secret)).as_bytes()).hex()
 }
 
-/// The values `database`, `redis` and `s3` of the template; null where Harbor runs its own. `s3_ca`: the file with the storage's CA on
-/// the host.
+/// Returns the template values `database`, `redis` and `s3`; null for each that Harbor runs itself. `s3_ca` is the path of the storage CA
+/// on the host.
 pub(super) fn services(cluster: &Cluster, s3_ca: &str, written: PasswordFormat) -> Value {
     let harbor = &cluster.spec.registry.harbor;
     let database = |database: &HarborDatabase| {
@@ -53,7 +53,7 @@ pub(super) fn services(cluster: &Cluster, s3_ca: &str, written: PasswordFormat) 
     })
 }
 
-/// Where Harbor keeps what must outlive it, in words: data does not move when the cluster file names another place.
+/// Describes where Harbor stores its persistent data. Data is not moved if the cluster file changes the location.
 pub(super) fn places(cluster: &Cluster) -> String {
     let harbor = &cluster.spec.registry.harbor;
     let database = harbor.external_database();

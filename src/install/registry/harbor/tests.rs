@@ -1,7 +1,7 @@
 use std::fs;
 use std::process::Command;
 
-/// What Redis is asked, with these settings of Harbor's registry. `docker` stands for all of Docker.
+/// Returns the commands sent to Redis, given these settings of Harbor's registry. `docker` is stubbed.
 fn asked(settings: &str) -> String {
     let home = tempfile::tempdir().unwrap();
     fs::create_dir_all(home.path().join("common/config/registry")).unwrap();

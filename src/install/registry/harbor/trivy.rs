@@ -1,4 +1,4 @@
-//! Trivy's databases of vulnerabilities, from the bundle. Harbor's own way is to fetch them from the Internet, every six hours.
+//! Installs Trivy's vulnerability databases from the bundle. By default, Harbor downloads them from the Internet every six hours.
 
 use crate::bundle::Inventory;
 use crate::cluster::Cluster;
@@ -7,37 +7,35 @@ use crate::host::quote;
 use crate::install::sources::image_in;
 use crate::install::{Inputs, InstallError};
 
-/// An artifact with one layer, a `.tar.gz` of a database and its description.
+/// An artifact with one layer: a `.tar.gz` of a database and its metadata.
 struct TrivyDatabase {
-    /// As Trivy asks for it (`pkg/db`, `pkg/javadb` of Trivy).
+    /// The repository that Trivy pulls (`pkg/db`, `pkg/javadb` of Trivy).
     repository: &'static str,
-    /// Below the adapter's data.
+    /// Relative to the adapter's data directory.
     folder: &'static str,
     file: &'static str,
 }
 
-/// The image with the names of Java libraries.
+/// The image with the index of Java libraries.
 pub const JAVA: &str = "ghcr.io/aquasecurity/trivy-java-db";
 
 const VULNERABILITIES: TrivyDatabase =
     TrivyDatabase { repository: "ghcr.io/aquasecurity/trivy-db", folder: "db", file: "trivy.db" };
 
-/// Which Java archive is which library. Without it Trivy gives up every image that has one.
+/// Maps Java archives to libraries. Without it, Trivy fails on every image that contains a Java archive.
 const LIBRARIES: TrivyDatabase = TrivyDatabase { repository: JAVA, folder: "java-db", file: "trivy-java.db" };
 
 /// The user of Trivy's container.
 const OWNER: &str = "10000:10000";
 
-/// Whether Trivy is to look for vulnerabilities and cannot do so in images with Java programs.
+/// Whether Trivy is enabled but cannot scan images with Java archives.
 pub fn lacks_java(cluster: &Cluster, inventory: &Inventory) -> bool {
     let wanted = cluster.spec.registry.kind.is_harbor() && cluster.spec.registry.harbor.trivy;
     wanted && image_in(inventory, JAVA).is_none()
 }
 
-/// The databases, where Trivy looks for them. `data`: Harbor's data directory.
-///
-/// # Errors
-/// The bundle lacks the database of vulnerabilities.
+/// Installs the databases where Trivy expects them. `data` is Harbor's data directory. Fails if the bundle lacks the vulnerability
+/// database.
 pub(super) fn databases(inputs: &Inputs, data: &str) -> Result<Vec<Part>, InstallError> {
     let missing = || InstallError::MissingImage { reference: format!("{}:2", VULNERABILITIES.repository) };
     let mut parts = parts(inputs, data, &VULNERABILITIES).ok_or_else(missing)?;
