@@ -1,4 +1,4 @@
-//! `kk adopt`: a cluster of kubeadm's or KubeKey's becomes one of this site.
+//! `kk adopt`: brings a cluster installed by kubeadm or KubeKey under this site's management.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -17,10 +17,10 @@ use crate::plan::{self, InstallExtent};
 use crate::run::Command;
 use crate::say;
 
-/// How long a node may take to say what it runs.
+/// The timeout for inspecting a node.
 const LIMIT: Duration = Duration::from_secs(60);
 
-/// Looks at the nodes, keeps their authorities' keys in the site's directory, and takes etcd and the nodes over.
+/// Inspects the nodes, stores their CA keys in the site directory, and takes over etcd and the nodes.
 pub async fn run(driver: &Driver, options: &InstallationOptions) -> Result<(), Halt> {
     let mut installation = Installation::begin(driver, Command::Adopt, InstallExtent::Cluster, options).await?;
     let cluster = installation.cluster.clone();
@@ -48,7 +48,7 @@ pub async fn run(driver: &Driver, options: &InstallationOptions) -> Result<(), H
     installation.install(driver, &mut plan.map_err(no_plan)?, question).await.map(drop)
 }
 
-/// Steps are made as for a node and a member that are there.
+/// Treats the host as an existing node and etcd member when steps are built.
 fn as_ours(found: HostFindings) -> HostFindings {
     HostFindings { node: NodeState::Joined, etcd: EtcdState::Member, etcd_runs: true, ..found }
 }
@@ -57,7 +57,7 @@ fn preflight(message: String, details: Vec<String>) -> JobError {
     JobError::new(Kind::Preflight, format!("{message}; no host was changed")).details(details)
 }
 
-/// What each node runs.
+/// Inspects what each node runs.
 async fn look(cluster: &Cluster, installation: &Installation) -> Result<BTreeMap<String, AdoptedNode>, JobError> {
     let hosts = &installation.connected.hosts;
     let mut all = cluster.nodes();
@@ -83,7 +83,7 @@ async fn look(cluster: &Cluster, installation: &Installation) -> Result<BTreeMap
     }
 }
 
-/// Everything in the way of a takeover, at once.
+/// Reports all obstacles to adoption in one error.
 fn refuse_others(
     cluster: &Cluster,
     installation: &Installation,

@@ -13,7 +13,7 @@ use crate::run::Command;
 use crate::site::Site;
 use crate::{files, plan};
 
-/// Finds a release, and runs the step that `decide` makes for it, with its question.
+/// Finds a release, asks for confirmation, and runs the step that `decide` builds for it.
 async fn change_release(
     driver: &Driver,
     command: Command,
@@ -70,7 +70,7 @@ pub async fn rollback(driver: &Driver, cluster_file: &Path, name: &str, revision
     Ok(())
 }
 
-/// Finds a release by its name: `shop`, or `team-a/shop` where several namespaces have one of that name.
+/// Finds a release by name: `shop`, or `team-a/shop` if several namespaces have a release with that name.
 fn find(releases: Vec<HelmRelease>, name: &str) -> Result<HelmRelease, JobError> {
     let known: Vec<String> = releases.iter().map(|one| one.name.clone()).collect();
     let whole = |one: &HelmRelease| format!("{}/{}", one.namespace, one.name);

@@ -1,4 +1,4 @@
-//! `kk app backup`: backs up the stores and volumes of an application, and names what it leaves out.
+//! `kk app backup`: backs up the stores and volumes of an application, and reports what it omits.
 
 use std::path::PathBuf;
 
@@ -24,7 +24,7 @@ use crate::ledger::{AttemptState, Backup, BackupFile, BackupPart, Goal, Purpose,
 use crate::run::Command;
 use crate::site::Connected;
 
-/// How many backups outside the cluster the log remembers.
+/// The maximum number of off-cluster backups kept in the log.
 const LOGGED: usize = 500;
 
 pub struct AppBackupOptions {
@@ -37,14 +37,14 @@ pub struct AppBackupOptions {
     pub stop: bool,
 }
 
-/// Where this run writes.
+/// The destination of this run.
 enum Place {
     Volumes,
     File(PathBuf),
     Destination(Destination, u32),
 }
 
-/// Takes one backup: to the file or destination that is named, and else to the application's backup volumes.
+/// Takes one backup: to the given file or destination, or else to the application's backup volumes.
 pub async fn run(driver: &Driver, options: AppBackupOptions) -> Result<BackupRow, Halt> {
     let AppBackupOptions { cluster: which, name, to, settings, stop } = options;
     refuse_name(&name)?;

@@ -28,10 +28,10 @@ pub struct BackupRow {
     pub version: Option<String>,
     pub purpose: Purpose,
     pub location: String,
-    /// Whether the file was seen there; `None` where kk has not looked.
+    /// Whether the file was found at its location; `None` if kk has not checked.
     pub found: Option<bool>,
     pub size: Option<u64>,
-    /// Of each of its files.
+    /// The digest of each of its files.
     pub sha256: Vec<Digest>,
     pub covers: Vec<String>,
     pub left_out: Vec<String>,
@@ -69,7 +69,7 @@ impl BackupRow {
     }
 }
 
-/// Newest first: those that the ledger records, and those at the destination, which a new cluster does not know.
+/// Lists backups, newest first: those in the ledger, and those at the destination, which a new cluster does not know.
 pub async fn list(
     options: &AppLookOptions,
     name: &str,
@@ -119,7 +119,7 @@ pub async fn list(
     Ok(rows)
 }
 
-/// Asks, and deletes one backup from the backup volumes or the destination.
+/// Asks for confirmation, then deletes one backup from the backup volumes or the destination.
 pub async fn delete(
     driver: &Driver,
     which: &WhichCluster,
@@ -169,7 +169,7 @@ pub async fn delete(
     Ok(())
 }
 
-/// Returns where the backup was.
+/// Deletes a backup at the destination and returns its former location.
 pub(super) async fn delete_at(destination: &Destination, id: String) -> Result<String, JobError> {
     let (location, destination) = (destination.location(&id), destination.clone());
     let deleted =

@@ -16,22 +16,19 @@ use crate::error::{JobError, Kind};
 use crate::files;
 use crate::yaml::{self, LoadError};
 
-/// An application with its files, as a bundle has it.
+/// An application and its files, as stored in a bundle.
 #[derive(Default, Serialize, Deserialize)]
 pub struct Bundled {
     pub name: String,
     pub spec: ApplicationSpec,
-    /// The vendor's files, by their paths beside the Application; see [`binary`].
+    /// The vendor's files, by path relative to the Application; see [`binary`].
     pub texts: BTreeMap<String, String>,
     /// Archives of its charts in base64, by name.
     pub charts: BTreeMap<String, String>,
 }
 
 impl Bundled {
-    /// Reads the application of a bundle.
-    ///
-    /// # Errors
-    /// The bundle has none, or what it names is not there.
+    /// Reads the application of a bundle. Fails if the bundle has none, or lacks a file that it refers to.
     pub fn of(bundle: &Arc<Bundle<Verified>>) -> Result<Self, JobError> {
         let inventory = bundle.inventory();
         let is_one = |path: &str| path.starts_with(&format!("files/{PLACE}/")) && path.ends_with("/application.yaml");

@@ -12,17 +12,17 @@ use crate::plan::summary::Certificate;
 use crate::quantity;
 use crate::site::{NewKeys, Site};
 
-/// `kk status` reports a certificate that expires sooner, in seconds.
+/// `kk status` reports certificates that expire within this many seconds.
 const SOON: i64 = 30 * 86_400;
 
-/// The files that the site names in its settings.
+/// The certificate files specified in the site's settings.
 #[derive(Clone, Debug)]
 pub struct CertificateFiles {
     pub certificate: PathBuf,
     pub key: PathBuf,
 }
 
-/// The site's certificate for these host names.
+/// Reads the site's certificate for these host names.
 pub fn read(files: &CertificateFiles, names: &BTreeSet<String>) -> Result<Certificate, JobError> {
     let unreadable = |path: &PathBuf| JobError::new(Kind::File, format!("{} cannot be read", path.display()));
     let certificate = disk::read_text(&files.certificate, DocumentKind::Certificates);
@@ -41,13 +41,13 @@ pub fn read(files: &CertificateFiles, names: &BTreeSet<String>) -> Result<Certif
     Ok(Certificate { pair, ca: None })
 }
 
-/// One from kk's CA.
+/// Issues a certificate from kk's CA.
 pub fn issue(site: &Site, application: &str, names: BTreeSet<String>, new: NewKeys) -> Result<Certificate, JobError> {
     let pair = site.application_certificate(application, names.into_iter().collect(), new)?;
     Ok(Certificate { pair, ca: Some(site.kept_certificate("registry-ca").0) })
 }
 
-/// What is wrong with the certificate that the cluster has.
+/// Returns the problem with the certificate in the cluster, if any.
 pub fn problem(name: &str, certificate: Option<&str>, now: i64) -> Option<String> {
     let Some(certificate) = certificate.and_then(|text| read_pem(text).ok()) else {
         return Some(format!("it has no certificate: run kk app set {name}"));

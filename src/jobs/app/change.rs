@@ -53,7 +53,7 @@ impl<'a> Change<'a> {
             Err(error) => Err(self.recover(error, approval).await),
         };
         let state = self.state.lock().await;
-        // After a missing answer, the ledger in memory may be ahead of the one in the cluster.
+        // If a request got no response, the ledger in memory may be ahead of the one in the cluster.
         if state.failed.as_ref().is_none_or(|(_, failure)| failure.certain) && state.run.plan.goal != Goal::Backup {
             let deleted = state.run.plan.goal == Goal::RemoveData && result.is_ok();
             self.connected.site.record_application(&self.name, Some(&state.run.ledger).filter(|_| !deleted))?;
@@ -93,7 +93,7 @@ impl<'a> Change<'a> {
         })
     }
 
-    /// Adds to an error what became of the application.
+    /// Tries to recover, and adds the application's resulting state to the error.
     async fn recover(&self, error: JobError, approval: &Approval<'_>) -> JobError {
         let (name, mut state) = (&self.name, self.state.lock().await);
         let unanswered = || format!("when the cluster answers, run the same command again, or kk app rollback {name}");
@@ -155,7 +155,7 @@ impl<'a> Change<'a> {
         }
     }
 
-    /// What the attempt that has just succeeded did to the data.
+    /// Returns notes on what the successful attempt did to the data.
     async fn notes(&self) -> Vec<String> {
         let (name, run) = (&self.name, self.run().await);
         let mut notes = Vec::new();
@@ -182,7 +182,7 @@ impl<'a> Change<'a> {
     }
 }
 
-/// Has a change approved that needs no bundle, and runs it. `summary` says what it does to the data.
+/// Asks for approval of a change that needs no bundle, and runs it. `summary` describes its effect on the data.
 pub async fn propose_and_run(
     driver: &Driver,
     reached: &ReachedCluster,
@@ -198,7 +198,7 @@ pub async fn propose_and_run(
     Ok(Change::new(&reached.cluster, &reached.connected, run).execute(approval.next_plan()?, &approval).await?)
 }
 
-/// The run of these actions, and its plan, which brings nothing from a bundle.
+/// Returns the run of these actions and its plan, which uses nothing from a bundle.
 pub fn planned(
     reached: &ReachedCluster,
     application: Application,
@@ -209,7 +209,7 @@ pub fn planned(
     (Run::new(application, ledger, actions), plan)
 }
 
-/// The error for a plan that cannot be made. `what` begins it: "shop cannot be rolled back".
+/// Builds the error for a refused plan. `what` starts the message: "shop cannot be rolled back".
 pub fn refused(what: String, name: &str, ledger: &Ledger, refusal: &Refusal) -> JobError {
     let kind = if matches!(refusal, Refusal::Older { .. }) { Kind::Bundle } else { Kind::Preflight };
     let error = JobError::new(kind, format!("{what}: {refusal}; nothing was changed"));

@@ -1,4 +1,4 @@
-//! Charts of a vendor in a cluster that `kk` did not install: Helm installs them as they are, so their values must name the site's registry.
+//! Vendor charts in a cluster that `kk` did not install. Helm installs them unchanged, so their values must point to the site's registry.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -10,10 +10,10 @@ use crate::event::{Event, Events};
 use crate::host::{Machine, Script};
 use crate::install::release::{Release, rendered};
 
-/// How long Helm may take for one chart.
+/// The Helm timeout for one chart.
 const PATIENCE: Duration = Duration::from_secs(120);
 
-/// Refuses charts whose pods would ask other registries for their images. `prefix` is what images of the site's begin with.
+/// Rejects charts whose pods would pull from other registries. `prefix` is the prefix of the site's images.
 pub async fn refuse_other_registries(
     charts: &[Release],
     kubernetes: &str,

@@ -1,4 +1,4 @@
-//! `kk app config`: asks the questions of an application that a site has not answered, and writes them into its file of answers.
+//! `kk app config`: prompts for the application settings that the site has not set, and writes them to its settings file.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -14,13 +14,13 @@ use crate::jobs::bundle::open_bundle;
 use crate::jobs::other_cluster::WhichCluster;
 use crate::{language, say};
 
-/// Asks a person: a question and the answer that an empty line stands for. `None` where nobody answers.
+/// Prompts the user with a question and the default for an empty line. Returns `None` if there is no input.
 pub type AskAnswer = Box<dyn Fn(&str, Option<&str>) -> Option<String>>;
 
-/// What the command was asked to do.
+/// The options of `kk app config`.
 pub struct AppConfigOptions {
     pub cluster: WhichCluster,
-    /// Keys of which one must have signed the bundle, where no cluster file names them.
+    /// The bundle must be signed by one of these keys; used if no cluster file lists keys.
     pub keys: Vec<PathBuf>,
     pub bundle: Vec<PathBuf>,
     pub name: Option<String>,
@@ -28,16 +28,16 @@ pub struct AppConfigOptions {
     pub ask: AskAnswer,
 }
 
-/// What was written.
+/// The result of `kk app config`.
 pub struct AppConfigOutcome {
     pub path: PathBuf,
     /// Settings that were not in the file before.
     pub new: usize,
-    /// Those that still need an answer.
+    /// Settings that still need a value.
     pub unanswered: Vec<String>,
 }
 
-/// Reads the bundle and the file that is there, asks, and adds to it. What stands in the file stays.
+/// Reads the bundle and the existing file, prompts, and adds the new values. Existing values are kept.
 pub async fn run(options: &AppConfigOptions, events: &Events) -> Result<AppConfigOutcome, JobError> {
     let cluster = options.cluster.read()?;
     let demand = demand(&options.cluster, &cluster, &options.keys, events)?;
@@ -54,7 +54,7 @@ pub async fn run(options: &AppConfigOptions, events: &Events) -> Result<AppConfi
     settings::unasked(&path, &given, all).into_iter().for_each(|message| events.emit(Event::Warning { message }));
     let has_line =
         |one: &&Setting| text.iter().any(|text| text.lines().any(|line| line.starts_with(&format!("#{}:", one.name))));
-    // A password that kk generates is no question. Its line says once how to give another one.
+    // Do not prompt for passwords that kk generates. A line, written once, explains how to override each.
     let is_new = |one: &&Setting| !given.contains_key(&one.name) && (must_be_answered(one) || !has_line(one));
     let new: Vec<&Setting> = all.iter().filter(is_new).collect();
     let mut answered = BTreeMap::new();
@@ -67,7 +67,7 @@ pub async fn run(options: &AppConfigOptions, events: &Events) -> Result<AppConfi
     if !new.is_empty() {
         let version = &bundled.spec.version;
         let head = || say!("# Answers of this site for {name} {version}\n", name, version);
-        // A setting that was left open before stands there as a comment.
+        // A setting that was left unset earlier is in the file as a comment.
         let before: String = text
             .unwrap_or_else(head)
             .lines()
@@ -80,7 +80,7 @@ pub async fn run(options: &AppConfigOptions, events: &Events) -> Result<AppConfi
     Ok(AppConfigOutcome { path, new: new.len(), unanswered })
 }
 
-/// Asks until the answer fits. An empty one is the default, or none.
+/// Prompts until the value is valid. Empty input selects the default, if there is one.
 fn answer(setting: &Setting, folder: &Path, ask: &AskAnswer) -> Option<String> {
     let mut question = answers::question(setting).to_owned();
     if !setting.choices.is_empty() {
@@ -106,7 +106,7 @@ fn answer(setting: &Setting, folder: &Path, ask: &AskAnswer) -> Option<String> {
     }
 }
 
-/// Whether a line is the comment of a setting without an answer, as `kk` writes it.
+/// Whether a line is the comment that `kk` writes for an unset setting.
 fn is_open(line: &str, settings: &[&Setting]) -> bool {
     let name = line.strip_prefix('#').and_then(|rest| rest.split_once(':')).map(|(name, _)| name);
     name.is_some_and(|name| settings.iter().any(|one| one.name == name))

@@ -1,4 +1,4 @@
-//! `kk app deploy`: brings an application to the version of a bundle, with its data.
+//! `kk app deploy`: updates an application and its data to the version in a bundle.
 
 use std::path::PathBuf;
 
@@ -30,19 +30,20 @@ use crate::say;
 
 pub struct AppDeployOptions {
     pub cluster: WhichCluster,
-    /// Keys of which one must have signed the bundle, where no cluster file names them.
+    /// The bundle must be signed by one of these keys; used if no cluster file lists keys.
     pub keys: Vec<PathBuf>,
     /// For a cluster that `kk` did not install.
     pub registry: registry::AppRegistryOptions,
     pub install: installation::InstallationOptions,
-    /// The application's name at the site; `None`: the vendor's.
+    /// The application's name at the site; defaults to the vendor's name.
     pub name: Option<String>,
-    /// The file with the site's answers; `None`: beside the cluster file.
+    /// The site's settings file; by default, next to the cluster file.
     pub settings: Option<PathBuf>,
     pub allowed: DeployOptions,
 }
 
-/// Verifies the bundle, plans, asks, and runs the plan. With a `backup`, a new application gets its settings and secrets.
+/// Verifies the bundle, plans, asks for confirmation, and runs the plan. A new application gets its settings and secrets from `backup`, if
+/// given.
 pub async fn run(driver: &Driver, options: &AppDeployOptions, backup: Option<&Header>) -> Result<(), Halt> {
     let events = &driver.events;
     if options.install.bundle.is_empty() {
@@ -121,7 +122,7 @@ pub async fn run(driver: &Driver, options: &AppDeployOptions, backup: Option<&He
     Ok(())
 }
 
-/// The cluster, and the verified bundle.
+/// Opens the cluster and the verified bundle.
 async fn open(options: &AppDeployOptions, events: &Events) -> Result<OpenedInstallation, JobError> {
     if let WhichCluster::File(_) = &options.cluster {
         return OpenedInstallation::of(InstallExtent::Application, &options.install, events).await;
@@ -142,7 +143,7 @@ fn tools(which: &WhichCluster, installation: &Installation) -> Result<Tools, Job
     }
 }
 
-/// Nodes get images from the site's registry alone.
+/// Nodes pull images only from the site's registry.
 fn refuse_no_registry(cluster: &Cluster, push: bool) -> Result<(), JobError> {
     if !push || cluster.registry_name().is_some() {
         return Ok(());

@@ -31,7 +31,7 @@ pub struct Request<'a> {
     pub allowed: &'a DeployOptions,
     /// A new application gets the secrets of this backup.
     pub backup: Option<&'a Header>,
-    /// New credentials for the registry.
+    /// New pull credentials for the registry.
     pub pull: Option<SecretString>,
     pub site: &'a Site,
     pub new_keys: NewKeys,
@@ -45,18 +45,18 @@ pub struct PlannedDeployment {
 }
 
 impl PlannedDeployment {
-    /// What it does.
+    /// Returns a description of what the deployment does.
     pub fn summary(&self, language: Language) -> String {
         self.summaries.get(&language).cloned().unwrap_or_default()
     }
 
-    /// False if the application already is as it should be, except perhaps for the Secrets of the site.
+    /// False if the application is already up to date, except perhaps for the site's Secrets.
     fn changes(&self) -> bool {
         self.plan.actions.iter().any(|action| matches!(action, Action::Begin))
     }
 }
 
-/// Also gives the application its delivery.
+/// Plans the deployment, and sets the application's delivery.
 pub async fn plan(opened: &mut Opened, request: Request<'_>) -> Result<PlannedDeployment, JobError> {
     let (Opened { application, ledger, observed, .. }, Request { source, events, .. }) = (opened, &request);
     let (name, tools) = (application.name().to_owned(), application.kubectl.tools.clone());
@@ -115,7 +115,7 @@ fn wanted_certificate(
     if let Some(files) = &request.settings.certificate {
         return certificate::read(files, &own).map(Some);
     }
-    // A rollback keeps the certificate, so it also has the names of the versions that one can reach.
+    // A rollback keeps the certificate, so it must also cover the names of all versions that a rollback can reach.
     let all: BTreeSet<String> = ledger.versions().flat_map(|version| names(version)).chain(own).collect();
     certificate::issue(request.site, name, all, request.new_keys).map(Some)
 }

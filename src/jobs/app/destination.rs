@@ -19,16 +19,16 @@ use crate::host::{Machine, Script, quote};
 use crate::site::Hosts;
 use crate::yaml::{self, LoadError, YamlPath};
 
-/// The settings of backups, and the CA that they name.
+/// The backup settings, and the CA that they refer to.
 pub struct Settings {
     pub backups: Backups,
     pub ca: Option<String>,
-    /// Whether they are for this machine, and not for a host of the cluster file.
+    /// Whether the settings are for this machine rather than a host in the cluster file.
     pub local: bool,
 }
 
 impl Settings {
-    /// From `file`, or else from the cluster file; `None` if that has none.
+    /// Reads the settings from `file`, or else from the cluster file; `None` if that has none.
     pub fn of(cluster: &Cluster, file: Option<&Path>) -> Result<Option<Self>, JobError> {
         let backups = match file {
             Some(path) => read(path)?,
@@ -80,12 +80,12 @@ fn read(path: &Path) -> Result<Backups, JobError> {
 /// The backups of one application. All methods block.
 #[derive(Clone)]
 pub enum Destination {
-    /// On this machine, which is `host` in the cluster file if that is not empty.
+    /// A directory on this machine. `host`, if not empty, is the machine's name in the cluster file.
     Directory {
         path: PathBuf,
         host: String,
     },
-    /// Only read from here: the host writes its backups itself.
+    /// Read-only from this machine: the host writes its backups itself.
     Host {
         machine: Arc<dyn Machine>,
         directory: String,
@@ -95,7 +95,7 @@ pub enum Destination {
 }
 
 impl Destination {
-    /// Where a backup is, for people.
+    /// Returns the location of a backup, for display.
     pub fn location(&self, id: &str) -> String {
         match self {
             Self::Directory { path, host } if host.is_empty() => directory::path(path, id).display().to_string(),
@@ -105,7 +105,7 @@ impl Destination {
         }
     }
 
-    /// Oldest first. Does not block.
+    /// Lists the backups, oldest first. Does not block.
     pub async fn list(&self) -> Result<Vec<StoredBackup>, JobError> {
         let this = self.clone();
         let listed = tokio::task::spawn_blocking(move || this.list_unsorted()).await.map_err(io::Error::from).flatten();
@@ -175,7 +175,7 @@ impl Destination {
     }
 }
 
-/// A file of a host, as a blocking stream that ends with an error if the transfer fails.
+/// Opens a file on a host as a blocking stream, which ends with an error if the transfer fails.
 pub fn read_from_host(machine: Arc<dyn Machine>, path: &str, runtime: &Handle) -> io::Result<Box<dyn Read + Send>> {
     struct Outcome(std::sync::mpsc::Receiver<io::Result<()>>);
     impl Read for Outcome {

@@ -17,17 +17,17 @@ pub struct RevisionRow {
     pub revision: u32,
     pub version: String,
     pub made: String,
-    /// As Helm names it: `deployed`, `superseded`, `failed`, `pending-upgrade`, `pending-rollback` or `uninstalled`.
+    /// Helm's status names: `deployed`, `superseded`, `failed`, `pending-upgrade`, `pending-rollback` or `uninstalled`.
     pub status: &'static str,
-    /// Whether `kk app rollback` undoes this one now.
+    /// Whether `kk app rollback` would currently undo this attempt.
     pub has_way_back: bool,
     pub action: Goal,
     pub attempt: String,
-    /// The last step that it began.
+    /// The last step that the attempt started.
     pub step: String,
 }
 
-/// The newest first.
+/// Returns the attempts, newest first.
 pub async fn run(options: &AppLookOptions, name: &str) -> Result<Vec<RevisionRow>, JobError> {
     refuse_name(name)?;
     let seen = Seen::by(&options.cluster, &options.connect).await?;

@@ -21,10 +21,10 @@ pub struct AppRow {
     pub name: String,
     /// `None` after a removal, and before the first installation has finished.
     pub version: Option<String>,
-    /// When that was installed.
+    /// When that version was installed.
     pub since: Option<String>,
     pub state: AppState,
-    /// Host names and ports at which it is reached.
+    /// The host names and ports at which it is reachable.
     pub addresses: Vec<String>,
     pub services: Vec<WorkloadPods>,
     /// When the newest backup outside the cluster was taken.
@@ -49,16 +49,16 @@ pub enum AppState {
     Removed,
 }
 
-/// Asks the first host that answers.
+/// Lists the applications, using the first host that responds.
 pub async fn run(options: &AppLookOptions) -> Result<Vec<AppRow>, JobError> {
     of(Seen::by(&options.cluster, &options.connect).await?.api()).await
 }
 
-/// The applications of a cluster that one is connected to.
+/// Lists the applications of a connected cluster.
 pub async fn of(api: Api<'_>) -> Result<Vec<AppRow>, JobError> {
     let namespaces = api.ask("default", async |kubectl| kubectl.run(&application::all(&kubectl.tools)).await).await?;
     let mut rows = Vec::new();
-    // A name goes into the next command, and the cluster's answers are not trusted.
+    // The name goes into the next command, and the cluster's output is untrusted.
     for name in namespaces.lines().filter(|name| is_name(name)) {
         let (application, ledger) = api.load(name, &event::silent()).await?;
         let snapshot = Snapshot::take(&application.kubectl).await?;
@@ -67,7 +67,7 @@ pub async fn of(api: Api<'_>) -> Result<Vec<AppRow>, JobError> {
     Ok(rows)
 }
 
-/// `2026-12-26T02:00:00Z`
+/// Formats a time as `2026-12-26T02:00:00Z`.
 pub(super) fn timestamp(seconds: i64) -> String {
     OffsetDateTime::from_unix_timestamp(seconds).ok().and_then(|time| time.format(&Rfc3339).ok()).unwrap_or_default()
 }
@@ -109,7 +109,7 @@ pub(super) async fn row(
 }
 
 impl AppRow {
-    /// What needs attention.
+    /// Returns the problems that need attention.
     pub(super) fn problems(&self) -> Vec<String> {
         let waiting = self.services.iter().filter(|one| one.ready < one.wanted);
         let waiting =
@@ -126,7 +126,7 @@ impl AppRow {
     }
 }
 
-/// `wanted`: the cluster file has a schedule.
+/// `wanted` is true if the cluster file has a backup schedule.
 fn backup_problem(log: &ArchiveLog, wanted: bool, now: i64) -> Option<String> {
     if let Some(failure) = &log.failure {
         let (time, reason) = (quantity::moment(failure.time), printable::message(&failure.reason));
@@ -140,7 +140,7 @@ fn backup_problem(log: &ArchiveLog, wanted: bool, now: i64) -> Option<String> {
     late.then(|| format!("there has been no backup since {}", quantity::moment(last)))
 }
 
-/// The lines of `kk status`. Applications that cannot be read are not healthy.
+/// Returns the lines for `kk status`. Unreadable applications count as unhealthy.
 pub async fn status(api: Api<'_>) -> Vec<StatusLine> {
     let line = |subject: &str, well, detail: String| StatusLine {
         host: "*".into(),

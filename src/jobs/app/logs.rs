@@ -1,4 +1,4 @@
-//! `kk app logs`: what the pods of an application print.
+//! `kk app logs`: the logs of an application's pods.
 
 use super::reached::Seen;
 use super::{AppLookOptions, chosen, not_there, refuse_name};
@@ -6,7 +6,7 @@ use crate::error::{JobError, Kind};
 use crate::event;
 use crate::kube::{LineSink, LogOptions, MOST_FOLLOWED, Snapshot};
 
-/// Passes on the logs of these services; without names, of all.
+/// Streams the logs of the named services, or of all if none is named.
 pub async fn run(
     look: &AppLookOptions,
     name: &str,

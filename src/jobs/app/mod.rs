@@ -33,10 +33,10 @@ use crate::ledger::{Failure, Role};
 use crate::printable;
 use crate::site::ConnectOptions;
 
-/// The longest name of an application: those of its releases begin with it.
+/// The maximum length of an application name, which is the prefix of its release names.
 const LONGEST_NAME: usize = 40;
 
-/// The options of a command that only reads.
+/// The options of a read-only command.
 pub struct AppLookOptions {
     pub cluster: WhichCluster,
     pub connect: ConnectOptions,
@@ -49,7 +49,7 @@ impl From<Failure> for JobError {
     }
 }
 
-/// Whether an application can have this name.
+/// Whether this is a valid application name.
 fn is_name(name: &str) -> bool {
     names::is_dns_name(name) && !name.contains('.') && name.len() <= LONGEST_NAME
 }
@@ -62,7 +62,7 @@ pub(super) fn refuse_name(name: &str) -> Result<(), JobError> {
     Err(JobError::new(Kind::Usage, format!("invalid application name {name:?}")).hint(hint))
 }
 
-/// The services that were named, or all that are known.
+/// Returns the named services, or all known ones if none is named.
 fn chosen(application: &str, named: &[String], known: &[(&str, Role)]) -> Result<Vec<String>, JobError> {
     let known: Vec<String> = known.iter().map(|(name, _)| printable::value(name)).collect();
     if known.is_empty() {

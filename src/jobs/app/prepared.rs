@@ -1,4 +1,4 @@
-//! A version of an application, prepared for one cluster: its Secrets, its releases, and what the ledger records of it.
+//! A version of an application, prepared for one cluster: its Secrets, its releases, and its ledger record.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -62,7 +62,7 @@ impl PreparedVersion {
         let secret_files =
             if hidden.is_empty() { String::new() } else { delivery.add_secret(name, "files", hidden, place.secrets) };
         let oldest = |setting: &str| Some((setting.to_owned(), delivery.values.oldest_like(name, &secret, setting)?));
-        // Pods of an application that an earlier release deployed stay as they are, unless the namespace demands it.
+        // Pods deployed by an earlier kk release stay unchanged, unless the namespace requires restricted pods.
         let restricted =
             place.state.restricted || place.ledger.versions().next().is_none_or(|last| last.record.restricted);
         let record = VersionRecord {
@@ -106,7 +106,7 @@ impl PreparedVersion {
         };
         let (mut store_releases, mut services) = (Vec::new(), Vec::new());
         if !of_stores.is_empty() {
-            // Without a version: a database is not touched because the services around it are new.
+            // Omit the version, so that a database is not touched just because the other services are updated.
             store_releases.push(add(stores(name), packed(&stores(name), "", &of_stores)?, None));
         }
         for chart in spec.charts.iter().filter(|chart| known.is_wanted(&chart.when)) {
@@ -118,7 +118,7 @@ impl PreparedVersion {
             );
             if chart.store.is_some() { &mut store_releases } else { &mut services }.push(release);
         }
-        // An earlier release of kk reads the record there, and then does not take the application for a new one.
+        // Earlier kk releases read the record from here; without it, they would treat the application as new.
         services.push(add(
             name.to_owned(),
             packed(name, &spec.version, &of_services)?,
@@ -138,7 +138,7 @@ fn packed(release: &str, version: &str, objects: &[Value]) -> Result<Vec<u8>, Jo
         .map_err(|error| JobError::internal("the application's objects cannot be packed", error))
 }
 
-/// The values of the secret settings. A password that the site does not give is the one that is in use, or a new one.
+/// Returns the values of the secret settings. A password that the site does not set keeps its current value, or is generated.
 fn secret_values(answers: &Answers, Place { name, secrets, ledger, .. }: Place<'_>) -> Result<Values, JobError> {
     let numbered = secrets.numbered(&format!("{name}-settings-"));
     let mut values = Values::new();
@@ -154,7 +154,7 @@ fn secret_values(answers: &Answers, Place { name, secrets, ledger, .. }: Place<'
     Ok(values)
 }
 
-/// The vendor's files with secret answers in them, filled in.
+/// Renders the vendor's files that contain secret settings.
 fn files_with_secrets(bundled: &Bundled, known: &KnownSettings, values: &Values) -> Values {
     let secret = |name: &str| values.get(name).map(|value| value.expose_secret().to_owned());
     let sources = bundled.spec.parts().flat_map(|(_, one)| one.files.values());

@@ -1,4 +1,4 @@
-//! The cluster that an application is on: one that `kk` installed, through its control planes, or any other, through its kubeconfig.
+//! Access to an application's cluster: through the control planes if `kk` installed it, otherwise through a kubeconfig.
 
 use std::path::PathBuf;
 
@@ -22,7 +22,7 @@ pub struct Api<'a> {
     pub tools: &'a Tools,
 }
 
-/// An application as a plan needs it.
+/// The state of an application that planning needs.
 pub struct Opened {
     pub application: Application,
     pub ledger: Ledger,
@@ -33,7 +33,7 @@ pub struct Opened {
 }
 
 impl Api<'_> {
-    /// The result of the first host that gets an answer.
+    /// Runs a query on each host in turn, and returns the first successful result.
     pub async fn ask<T>(
         self,
         namespace: &str,
@@ -93,7 +93,7 @@ impl ReachedCluster {
         Ok(Self { cluster, connected, tools })
     }
 
-    /// Connects for a backup that changes nothing, and so lets others work on the hosts.
+    /// Connects for a read-only backup, without locking others out of the hosts.
     pub async fn to_read(driver: &Driver, cluster: Cluster) -> Result<Self, JobError> {
         let reach = Reach::Shared(cluster.control_planes());
         let connected = driver.connect(Command::AppBackup, &cluster, Site::of_cluster(&cluster)?, reach).await?;
@@ -112,7 +112,7 @@ impl ReachedCluster {
     }
 }
 
-/// A cluster that is only read.
+/// A read-only connection to a cluster.
 pub struct Seen {
     pub cluster: Cluster,
     pub site: Site,
@@ -121,7 +121,7 @@ pub struct Seen {
 }
 
 impl Seen {
-    /// Connects, and changes nothing.
+    /// Connects without changing anything.
     pub async fn by(which: &WhichCluster, connect: &ConnectOptions) -> Result<Self, JobError> {
         let cluster = which.read()?;
         let (site, hosts, tools) = match which {
@@ -150,10 +150,10 @@ impl Seen {
     }
 }
 
-/// What is demanded of the application's bundle: by the cluster file, or by keys that were named.
+/// Returns the requirements on the application's bundle, from the cluster file or from the given keys.
 pub fn demand(which: &WhichCluster, cluster: &Cluster, keys: &[PathBuf], events: &Events) -> Result<Demand, JobError> {
     match which {
-        // The ledger says whether the bundle of an application is older.
+        // The ledger decides whether an application's bundle is older.
         WhichCluster::File(_) => Demand::of_site(cluster, true, events),
         WhichCluster::Kubeconfig(_) => Demand::of_named_keys(cluster, keys, events),
     }

@@ -1,5 +1,5 @@
-//! Where nodes get an application's images from in a cluster that `kk` did not install. No mirror of `kk`'s leads to the site's registry there, so
-//! the objects name it.
+//! The registry for an application's images in a cluster that `kk` did not install. Such nodes have no mirror from `kk`, so the objects
+//! refer to the site's registry directly.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -19,32 +19,32 @@ use crate::jobs::password;
 use crate::oci::Reference;
 use crate::plan::PushImages;
 
-/// What the command was told.
+/// The registry options of the command.
 #[derive(Clone, Debug, Default)]
 pub struct AppRegistryOptions {
     /// The registry that nodes pull from.
     pub registry: Option<NamedRegistry>,
-    /// Nodes have mirrors for the registries that images come from.
+    /// Keep the image names, because the nodes have mirrors for the source registries.
     pub keep_names: bool,
-    /// Name and file with the password of the account with which pods pull.
+    /// The user name and password file of the account that pods pull with.
     pub pull: Option<(String, PathBuf)>,
 }
 
 /// The images of a bundle in the site's registry.
 #[derive(Default)]
 pub struct Images {
-    /// What is pushed there.
+    /// The images to push.
     pub push: Option<PushImages>,
-    /// The account with which pods pull, as Docker keeps it.
+    /// The account that pods pull with, in Docker's config format.
     pub account: Option<SecretString>,
-    /// What stands before the names of images in values of charts: `hub.example/shop/`.
+    /// The prefix of image names in chart values: `hub.example/shop/`.
     pub prefix: String,
-    /// Reference in the bundle → name in the registry; `None` where names stay.
+    /// Maps bundle references to names in the registry; `None` if the names are kept.
     names: Option<BTreeMap<String, String>>,
 }
 
 impl AppRegistryOptions {
-    /// Finds the registry, and a place in it for each image. Asks nobody.
+    /// Determines the registry and each image's path in it. Makes no requests.
     pub fn images(&self, inventory: &Inventory, push: bool, events: &Events) -> Result<Images, JobError> {
         let Some(registry) = &self.registry else {
             if !push && self.keep_names {
@@ -74,7 +74,7 @@ impl AppRegistryOptions {
 }
 
 impl Images {
-    /// The application with its images as nodes find them.
+    /// Returns the application with its images renamed to the names that nodes pull.
     pub fn name(&self, spec: ApplicationSpec) -> Result<ApplicationSpec, JobError> {
         let Some(names) = &self.names else { return Ok(spec) };
         let named = |image: &str| names.get(&image.parse::<Reference>().ok()?.to_string()).cloned();
@@ -83,7 +83,7 @@ impl Images {
     }
 }
 
-/// As `docker login` keeps an account.
+/// Encodes an account as `docker login` stores it.
 fn docker_config(host: &str, username: &str, password: &SecretString) -> SecretString {
     let password = password.expose_secret();
     let auth = BASE64.encode(format!("{username}:{password}"));

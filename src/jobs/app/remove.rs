@@ -11,7 +11,7 @@ use crate::ledger::plan;
 use crate::run::Command;
 use crate::say;
 
-/// Plans, asks, and removes it. `data`: with its volumes.
+/// Plans, asks for confirmation, and removes the application; with `data`, also its volumes.
 pub async fn run(driver: &Driver, which: &WhichCluster, name: &str, data: bool) -> Result<(), Halt> {
     refuse_name(name)?;
     let reached = ReachedCluster::to_change(driver, which, Command::AppRemove).await?;

@@ -10,7 +10,7 @@ use crate::ledger::{Action, Goal, Plan, Role};
 use crate::run::Command;
 use crate::say;
 
-/// Asks, restarts, and waits until the pods are ready. Without names: all services, and no store.
+/// Asks for confirmation, restarts, and waits until the pods are ready. Without names, restarts all services but no stores.
 pub async fn run(driver: &Driver, which: &WhichCluster, name: &str, services: &[String]) -> Result<(), Halt> {
     refuse_name(name)?;
     let reached = ReachedCluster::to_change(driver, which, Command::AppRestart).await?;

@@ -1,4 +1,4 @@
-//! `kk app restore`: replaces the data of an application by a backup, after a safety copy. With a bundle, it first deploys the
+//! `kk app restore`: takes a safety copy, then replaces an application's data with a backup. With a bundle, it first deploys the
 //! application with the backup's settings and secrets, so that an empty cluster needs nothing else.
 
 use std::io::Read;
@@ -26,24 +26,24 @@ use crate::site::read_backup_keys;
 use crate::{disk, printable, say};
 
 pub struct AppRestoreOptions {
-    /// The application that the backup is of.
+    /// The application that was backed up.
     pub name: String,
     /// An ID, `latest`, or a file.
     pub backup: String,
     pub key: Option<PathBuf>,
     /// A file with the fields of `spec.backups`.
     pub settings: Option<PathBuf>,
-    /// Its `name` is that of the application to restore into. Its bundle may be empty.
+    /// `deploy.name` is the application to restore into. The bundle may be empty.
     pub deploy: AppDeployOptions,
 }
 
-/// A backup outside the cluster that has been read to its end.
+/// An off-cluster backup that has been read completely.
 struct Archive {
     source: ArchiveSource,
     header: Header,
 }
 
-/// Verifies the backup, deploys the application if it is not there, asks, and restores.
+/// Verifies the backup, deploys the application if it does not exist, asks for confirmation, and restores.
 pub async fn run(driver: &Driver, options: &AppRestoreOptions) -> Result<(), Halt> {
     let AppDeployOptions { cluster: which, install, .. } = &options.deploy;
     let (name, events) = (options.deploy.name.as_deref().unwrap_or(&options.name), &driver.events);
@@ -63,7 +63,7 @@ pub async fn run(driver: &Driver, options: &AppRestoreOptions) -> Result<(), Hal
         }
         deploy::run(driver, &options.deploy, archive.as_ref().map(|archive| &archive.header)).await?;
         if driver.is_reviewed() {
-            // Exit code 0 would say that the data is back.
+            // Exit code 0 would imply that the data was restored.
             return Err(
                 JobError::new(Kind::Declined, format!("{name} is deployed, and its data is not restored yet")).into()
             );
@@ -104,7 +104,7 @@ pub async fn run(driver: &Driver, options: &AppRestoreOptions) -> Result<(), Hal
     .await
 }
 
-/// `None` if the backup is on the application's backup volumes.
+/// Returns `None` if the backup is on the application's backup volumes.
 async fn find_archive(seen: &Seen, options: &AppRestoreOptions, events: &Events) -> Result<Option<Archive>, JobError> {
     let (name, wanted) = (&options.name, options.backup.as_str());
     let of_file = |path: PathBuf| {
@@ -162,7 +162,7 @@ async fn find_archive(seen: &Seen, options: &AppRestoreOptions, events: &Events)
     Ok(Some(Archive { source, header }))
 }
 
-/// Names of charts' objects contain that of the application.
+/// Replaces the application's name within the name of a chart's object.
 fn renamed(text: &str, header: &Header, name: &str) -> String {
     format!("-{text}-").replacen(&format!("-{}-", header.name), &format!("-{name}-"), 1).trim_matches('-').to_owned()
 }
@@ -178,7 +178,7 @@ fn refuse_other_product(header: &Header, version: &Version) -> Result<(), JobErr
     ))
 }
 
-/// Checks that a version can take the backup, and returns the Secrets of its charts for the application `name`.
+/// Checks that the backup can be restored into a version, and returns the Secrets of its charts for the application `name`.
 pub(super) fn seed(header: &Header, name: &str, version: &Version) -> Result<Vec<SecretString>, JobError> {
     refuse_other_product(header, version)?;
     if header.backup.has_store() {
@@ -193,14 +193,15 @@ pub(super) fn seed(header: &Header, name: &str, version: &Version) -> Result<Vec
         let annotations = json!({ "meta.helm.sh/release-name": release, "meta.helm.sh/release-namespace": name });
         let labels = json!({ "app.kubernetes.io/managed-by": "Helm" });
         let metadata = json!({ "name": renamed(saved["metadata"]["name"].as_str()?, header, name), "labels": labels, "annotations": annotations });
-        // The file is not trusted: it can create nothing but Secrets.
+        // The file is untrusted, so it may create only Secrets.
         let object = json!({ "apiVersion": "v1", "kind": "Secret", "metadata": metadata, "type": saved["type"], "data": saved["data"] });
         Some(SecretString::from(object.to_string()))
     };
     Ok(header.chart_secrets.iter().filter_map(|saved| secret(saved.0.expose_secret())).collect())
 }
 
-/// The backup with the commands and claims of the deployed application. Commands in the file are never run: anybody can encrypt one.
+/// Returns the backup with the commands and claims of the deployed application. Commands in the file are never run, because anyone can
+/// encrypt a backup.
 fn adapt(header: &Header, name: &str, ledger: &Ledger) -> Result<Backup, JobError> {
     let mut backup = header.backup.clone();
     ledger.versions().next().map_or(Ok(()), |version| refuse_other_product(header, version))?;

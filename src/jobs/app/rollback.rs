@@ -10,7 +10,7 @@ use crate::plan::summary;
 use crate::run::Command;
 use crate::say;
 
-/// Plans, says what happens to the data, asks, and rolls back.
+/// Plans, describes the effect on the data, asks for confirmation, and rolls back.
 pub async fn run(driver: &Driver, which: &WhichCluster, name: &str) -> Result<(), Halt> {
     refuse_name(name)?;
     let reached = ReachedCluster::to_change(driver, which, Command::AppRollback).await?;

@@ -1,4 +1,4 @@
-//! Installs the backup schedule of an application on the backup host, and runs it once: the first backup proves the nightly one.
+//! Installs an application's backup schedule on the backup host, and runs it once to prove that the nightly backup will work.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -33,7 +33,7 @@ fn backup_host(cluster: &Cluster) -> Option<&Host> {
         .filter(|_| cluster.spec.backups.is_set())
 }
 
-/// A plan that removes the application's schedule before it does anything else.
+/// Returns the plan with the removal of the application's schedule as its first step.
 pub fn removed_first(reached: &ReachedCluster, application: &Application, plan: Plan) -> Plan {
     let Some(host) = backup_host(&reached.cluster).filter(|host| reached.connected.hosts.contains_key(&host.name))
     else {
@@ -80,7 +80,7 @@ pub async fn install_and_run(
         ca: settings.ca.clone(),
     });
     let mut plan = with_step(Plan { cluster: cluster.name.clone(), stages: Vec::new() }, "schedule", &host.name, step);
-    // The cluster file may have named another host before.
+    // The cluster file may have specified another backup host before.
     for other in connected.hosts.keys().filter(|other| **other != host.name) {
         let step = Step::new("application/schedule", "Remove the backup schedule", schedule::remove(Some(&name)));
         plan.stages[0].tasks.push(crate::plan::Task::Host { host: other.clone(), steps: vec![step] });
@@ -126,7 +126,7 @@ fn kubeconfig(
     let unusable =
         |source| JobError::new(Kind::File, format!("the kubeconfig {} cannot be used", path.display())).because(source);
     let (access, endpoint) = (ApiAccess::read(&path).map_err(unusable)?, &cluster.spec.control_plane_endpoint);
-    // A node reaches the API server as its kubelet does, also when a control plane is down.
+    // A node uses the same endpoint as its kubelet, which works even if a control plane is down.
     let server = if cluster.has_node(&host.name) {
         format!("https://{}:{}", endpoint.domain, endpoint.port)
     } else {
@@ -144,7 +144,7 @@ fn kubeconfig(
     Ok(SecretString::from(config.to_string()))
 }
 
-/// The settings as the backup host reads them. It gets the public key alone, so it cannot read its own backups.
+/// Returns the settings file for the backup host. The host gets only the public key, so it cannot read its own backups.
 fn settings_file(settings: &Settings, host: &Host, recipient: &str) -> Result<SecretString, JobError> {
     let mut backups = Backups { host: host.name.clone(), recipient: recipient.to_owned(), ..settings.backups.clone() };
     backups.s3.ca_file = settings.ca.as_ref().map(|_| "ca.crt".to_owned()).unwrap_or_default();
@@ -156,7 +156,7 @@ fn settings_file(settings: &Settings, host: &Host, recipient: &str) -> Result<Se
     Ok(SecretString::from(file.to_string()))
 }
 
-/// Only nodes have kubectl.
+/// Copies kubectl to a backup host that is not a node and so lacks it.
 async fn copy_kubectl(application: &Application, machine: &dyn Machine) -> Result<(), JobError> {
     let failed = || JobError::new(Kind::Host, format!("kubectl cannot be copied to {}", machine.name()));
     let source = read_from_host(

@@ -19,14 +19,14 @@ use crate::say;
 use crate::site::Site;
 
 pub struct AppSetOptions {
-    /// Setting → value, or the path of its file.
+    /// The value, or the path of its file, for each setting.
     pub values: BTreeMap<String, String>,
-    /// The file with the site's answers; `None`: beside the cluster file.
+    /// The site's settings file; by default, next to the cluster file.
     pub settings: Option<PathBuf>,
     pub allowed: DeployOptions,
 }
 
-/// Plans, asks, and deploys. The settings file gets the new values once they run.
+/// Plans, asks for confirmation, and deploys. The new values are written to the settings file once they are deployed.
 pub async fn run(driver: &Driver, which: &WhichCluster, name: &str, options: AppSetOptions) -> Result<(), Halt> {
     refuse_name(name)?;
     let (AppSetOptions { values, settings, allowed }, events) = (options, &driver.events);

@@ -1,4 +1,4 @@
-//! The file in which a site answers the questions of an application: `shop.settings.yaml` beside the cluster file.
+//! The file with a site's settings for an application: `shop.settings.yaml` next to the cluster file.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -16,12 +16,12 @@ use crate::event::{Event, Events};
 use crate::files;
 use crate::yaml::{LoadError, nearest};
 
-/// Where the answers for an application are, where nobody names another place.
+/// Returns the default path of an application's settings file.
 pub fn place(cluster: &Cluster, name: &str) -> PathBuf {
     cluster.path.parent().unwrap_or(Path::new("")).join(format!("{name}.settings.yaml"))
 }
 
-/// The file's text; `None` where there is none.
+/// Reads the file; `None` if it does not exist.
 pub fn text(path: &Path) -> Result<Option<String>, JobError> {
     match disk::read_text(path, DocumentKind::Values) {
         Ok(text) => Ok(Some(text)),
@@ -30,7 +30,7 @@ pub fn text(path: &Path) -> Result<Option<String>, JobError> {
     }
 }
 
-/// The answers in the text of the file; none where there is no file.
+/// Parses the values in the file's text; empty if there is no file.
 pub fn given(path: &Path, text: Option<&str>, settings: &[Setting]) -> Result<GivenAnswers, JobError> {
     answers::parse(&path.display().to_string(), text.unwrap_or_default(), settings)
         .map_err(|diagnostics| files::faulty(LoadError::Faulty { path: path.to_owned(), diagnostics }))
@@ -40,7 +40,7 @@ pub fn write(path: &Path, text: &str) -> Result<(), JobError> {
     files::write_whole(path, text.as_bytes(), FileAccess::Private)
 }
 
-/// The text of the file with these values from the command line.
+/// Returns the file's text with these values from the command line applied.
 pub fn with_values(
     path: &Path,
     spec: &ApplicationSpec,
@@ -70,7 +70,7 @@ pub fn with_values(
     Ok(text)
 }
 
-/// Answers to questions that the application does not ask: of an earlier version, or misspelt.
+/// Finds values for settings that the application does not have: from an earlier version, or misspelled.
 pub fn unasked(path: &Path, given: &GivenAnswers, settings: &[Setting]) -> Vec<String> {
     let known = || settings.iter().map(|setting| setting.name.as_str());
     let unasked = given.keys().filter(|name| known().all(|known| known != name.as_str()));
@@ -81,26 +81,24 @@ pub fn unasked(path: &Path, given: &GivenAnswers, settings: &[Setting]) -> Vec<S
     told.collect()
 }
 
-/// What answers a question that the file does not.
+/// The source of values that the file does not set.
 #[derive(Clone, Copy)]
 pub enum Fallback<'a> {
     Defaults,
     Backup(&'a Header),
-    /// The answers of the version that runs.
+    /// The values of the running version.
     Running(&'a BTreeMap<String, String>),
 }
 
-/// What a site has decided.
+/// The site's values for an application.
 pub struct SiteSettings {
     pub answers: Answers,
-    /// `None`: one from kk's CA.
+    /// `None` means a certificate from kk's CA.
     pub certificate: Option<CertificateFiles>,
 }
 
-/// All answers, from the text of the file at `path` and from the files that it names.
-///
-/// # Errors
-/// A question has no answer yet, or a file cannot be read.
+/// Resolves all values, from the text of the file at `path` and the files that it refers to. Fails if a required value is missing or a file
+/// cannot be read.
 pub fn complete(
     path: &Path,
     text: Option<&str>,

@@ -1,4 +1,4 @@
-//! Everything that a deployment takes from its bundle and its flags. The site keeps it, so a setting can be changed without the bundle.
+//! Everything that a deployment takes from its bundle and flags. The site stores it, so that a setting can be changed without the bundle.
 
 use std::collections::BTreeSet;
 use std::io::Read;
@@ -14,17 +14,17 @@ use crate::oci::Reference;
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Source {
-    /// With the names that its images have at this site.
+    /// The application, with the image names used at this site.
     pub bundled: Bundled,
     /// The prefix of images in the values of charts.
     pub registry: String,
     pub has_pull_secret: bool,
-    /// The images that name a numeric user other than root.
+    /// The images that specify a numeric non-root user.
     pub non_root: BTreeSet<String>,
 }
 
 impl Source {
-    /// From the ledger alone; `None` if the version has files or charts.
+    /// Builds the source from the ledger alone; `None` if the version has files or charts.
     pub fn of_record(version: &Version) -> Option<Self> {
         let (record, mut spec) = (&version.record, version.record.application.clone());
         spec.notes.clear();
@@ -37,8 +37,8 @@ impl Source {
     }
 }
 
-/// Whether an image of the bundle runs as a numeric user other than root on every platform. `at_site` is its name in the ledger, which
-/// answers where a delta leaves the configuration out.
+/// Whether a bundle image runs as a numeric non-root user on every platform. `at_site` is its name in the ledger, which is consulted if a
+/// delta omits the image configuration.
 pub fn is_non_root(bundle: &Bundle<Verified>, image: &str, at_site: &str, ledger: &Ledger) -> bool {
     let user = |config| {
         let mut bytes = Vec::new();

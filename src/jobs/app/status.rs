@@ -18,7 +18,7 @@ pub struct AppStatus {
 }
 
 impl AppStatus {
-    /// An error if something needs attention.
+    /// Fails if something needs attention.
     pub fn verdict(&self) -> Result<(), JobError> {
         let alerts = self.alerts.iter().filter(|alert| matches!(alert.state, AlertState::Firing | AlertState::Failing));
         let mut problems = self.row.problems();

@@ -21,14 +21,14 @@ use crate::jobs::fleet::{keep, now};
 use crate::sbom::{Depth, Scans};
 use crate::site::Site;
 
-/// A bundle that is ready to be searched.
+/// A bundle that is ready to be searched for advisories.
 struct Scanned {
     note: ReleaseNote,
     inventory: Inventory,
     sbom: Vec<u8>,
 }
 
-/// Audits the named bundle; without one, all products of the site. The site's store completes a delta.
+/// Audits the given bundle, or else all products of the site. A delta is completed from the site's store.
 pub async fn run(
     paths: &[PathBuf],
     cluster_file: Option<&Path>,
@@ -69,7 +69,7 @@ pub async fn run(
     Ok(Audit::new(advisories, vec![SiteAudit::new(site, result, findings, unclear)], undecided))
 }
 
-/// Scans the site's products. Also returns the names of those of which not even the inventory is left.
+/// Scans the site's products. Also returns the names of those whose inventory is no longer available.
 async fn of_site(cluster: &Cluster, events: &Events) -> Result<(Vec<Scanned>, Vec<String>), JobError> {
     let none = || {
         JobError::new(Kind::Usage, "no bundle was named, and this site has none yet")
@@ -86,7 +86,7 @@ async fn of_site(cluster: &Cluster, events: &Events) -> Result<(Vec<Scanned>, Ve
     for delivery in products {
         match (default_bundle::locate(&site, &delivery)?, inventories.remove(&delivery.digest)) {
             (Some(paths), _) => bundles.push(scan(open_at_site(cluster, &paths, events).await?, events).await?),
-            // The inventory still names the images and binaries. Their packages count as unread.
+            // The inventory still lists the images and binaries. Their packages count as not scanned.
             (None, Some(inventory)) => {
                 let sbom = crate::sbom::document(&inventory, Some(&Scans::new()));
                 bundles.push(Scanned::new(

@@ -1,4 +1,4 @@
-//! `kk artifact check`: whether a bundle suffices for a cluster file, before anybody carries it anywhere.
+//! `kk artifact check`: whether a bundle is sufficient for a cluster file, before it is carried across the air gap.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -25,7 +25,7 @@ use crate::plan::InstallExtent;
 use crate::plan::suffice::{self, AskedImage, ClusterNeeds, SufficiencyReport};
 use crate::run::ContentSource;
 
-/// What the command was asked to do.
+/// The options of `kk artifact check`.
 #[derive(Clone, Debug)]
 pub struct ArtifactCheckOptions {
     /// The bundle, or the parts of one; see [`open_bundle::open_bundle`].
@@ -33,20 +33,20 @@ pub struct ArtifactCheckOptions {
     pub cluster_file: PathBuf,
 }
 
-/// Whether it suffices, and why.
+/// Whether the bundle is sufficient, and why.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct CheckedClusterFile {
     pub bundle: PathBuf,
-    /// Digest of the inventory, and so of the whole bundle.
+    /// The digest of the inventory, which covers the whole bundle.
     pub digest: Digest,
     pub cluster: PathBuf,
     /// The version of Kubernetes that would be installed.
     pub kubernetes: String,
     pub suffices: bool,
-    /// What the cluster file asks for and `kk create cluster` refuses, a sentence for each.
+    /// The settings in the cluster file that `kk create cluster` rejects, one sentence each.
     pub unsupported: Vec<String>,
-    /// Images that are asked for by the digest of an index which the bundle has only in part, where the registry may refuse them.
+    /// Images referenced by the digest of an index that is only partly in the bundle, if the registry may reject them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub partial: Vec<PartialImage>,
     #[serde(flatten)]
@@ -54,7 +54,7 @@ pub struct CheckedClusterFile {
 }
 
 impl CheckedClusterFile {
-    /// An error where something is missing, or where no bundle would help.
+    /// Fails if something is missing, or if the cluster file has unsupported settings.
     pub fn verdict(&self) -> Result<(), JobError> {
         let missing = &self.report.missing;
         files::refuse(&self.cluster, self.unsupported.clone()).map_err(|error| {
@@ -64,19 +64,18 @@ impl CheckedClusterFile {
     }
 }
 
-/// Verifies the bundle and holds the cluster file against it. A bundle that the site has no reason to trust is read, and none of
-/// its programs is run.
+/// Verifies the bundle and checks it against the cluster file. An untrusted bundle is read, but none of its binaries is run.
 pub async fn run(options: &ArtifactCheckOptions, events: &Events) -> Result<CheckedClusterFile, JobError> {
     let cluster = files::cluster(&options.cluster_file)?;
     let unsupported = files::unsupported(&cluster);
-    // An older release than the site's may be looked at.
+    // Checking a release older than the site's is allowed.
     let demand = Demand::of_site(&cluster, true, events)?;
     let (bundle, approval) =
         open_bundle::bundle_for(&cluster, &options.bundle, demand, open_bundle::Proof::Before, events).await?;
     let programs = Programs::of(&approval, &options.cluster_file);
     let store = BundleStore(bundle.clone());
     let open = |path: &str| store.open(path);
-    // The registry that kk installs takes them as they are.
+    // The registry that kk installs accepts partial indexes.
     let registry = RegistryAddress::of(&cluster);
     let lenient = registry.is_none_or(|address| address.is_ours()) && !cluster.spec.registry.kind.is_harbor();
     let held = held_against(cluster, bundle.inventory(), programs, &open, events).await?;
@@ -96,7 +95,7 @@ pub async fn run(options: &ArtifactCheckOptions, events: &Events) -> Result<Chec
     })
 }
 
-/// Checks a bundle that is about to be written against a cluster file: an error if it would not suffice.
+/// Checks a bundle against a cluster file before it is written, and fails if it would be insufficient.
 pub(super) async fn before_packing(
     cluster_file: &Path,
     inventory: &Inventory,
@@ -110,7 +109,7 @@ pub(super) async fn before_packing(
     missing_content::verdict(cluster_file, &held.report.missing)
 }
 
-/// Whether the helm of an export may run: where the project published the checksum that it has.
+/// Decides whether an export's helm may run: only if it matches a checksum published by the project.
 pub(super) fn downloaded(inventory: &Inventory, lock: &Lock) -> Programs {
     let helm = inventory.component("helm", own_arch());
     let locked = helm.and_then(|helm| lock.component(&helm.name, &helm.version, &helm.arch));
@@ -122,12 +121,12 @@ pub(super) fn downloaded(inventory: &Inventory, lock: &Lock) -> Programs {
     }
 }
 
-/// What a cluster file finds in a bundle.
+/// The result of checking a bundle against a cluster file.
 struct BundleHoldings {
     /// The version that would be installed.
     kubernetes: String,
     report: SufficiencyReport,
-    /// Images that are asked for by digest.
+    /// Images referenced by digest.
     by_digest: BTreeSet<Digest>,
 }
 
@@ -154,7 +153,7 @@ async fn held_against(
     })
 }
 
-/// The architecture that the cluster file gives a host; where it gives none, the bundle's first.
+/// Returns a host's architecture from the cluster file, defaulting to the bundle's first.
 fn declared_arch<'a>(cluster: &'a Cluster, inventory: &Inventory) -> impl Fn(&str) -> String + use<'a> {
     let fallback = inventory.arches.first().cloned().unwrap_or_default();
     move |host| cluster.host(host).and_then(|host| host.arch.clone()).unwrap_or_else(|| fallback.clone())

@@ -1,5 +1,5 @@
-//! Programs that keep passwords for Docker (its documentation, "Credential helper protocol"): the registry's name goes to their
-//! input, and the login comes back as JSON.
+//! Docker credential helpers (Docker documentation, "Credential helper protocol"): they read a registry name on stdin and print the
+//! credentials as JSON.
 
 use std::io::{self, Read, Write};
 use std::process::{Child, Command, Stdio};
@@ -12,18 +12,18 @@ use serde::Deserialize;
 /// A user name and a password.
 pub(super) type HelperLogin = (String, SecretString);
 
-/// A person may have to unlock a keyring.
+/// The timeout; the user may have to unlock a keyring.
 const PATIENCE: Duration = Duration::from_secs(60);
 
-/// No answer has more bytes.
+/// The maximum size of a response in bytes.
 const LONGEST: u64 = 64 << 10;
 
-/// What a helper says.
+/// A helper's response.
 pub(super) enum HelperAnswer {
     Login(HelperLogin),
-    /// It keeps nothing for this registry.
+    /// The helper has no credentials for this registry.
     Unknown,
-    /// Why it cannot be asked: "is not installed". Never what it wrote.
+    /// Why the helper failed: "is not installed". Never contains its output.
     Failed(String),
 }
 
@@ -34,9 +34,9 @@ struct StoredLogin {
     secret: SecretString,
 }
 
-/// Asks `docker-credential-<helper>`.
+/// Runs `docker-credential-<helper>`.
 pub(super) fn ask(helper: &str, registry: &str) -> HelperAnswer {
-    // A name and no path: the configuration says which of the installed helpers it is.
+    // Accept only a name, not a path: the configuration selects one of the installed helpers.
     if !helper.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte)) {
         return HelperAnswer::Failed("is not the name of a binary".into());
     }
@@ -55,7 +55,7 @@ pub(super) fn ask(helper: &str, registry: &str) -> HelperAnswer {
 
 fn answer(mut child: Child, registry: &str) -> HelperAnswer {
     if let Some(mut input) = child.stdin.take() {
-        // One that does not read its input says so by its end.
+        // If the helper does not read its input, its exit status shows the failure.
         let _ = input.write_all(registry.as_bytes());
     }
     let (sender, receiver) = channel();
@@ -63,17 +63,17 @@ fn answer(mut child: Child, registry: &str) -> HelperAnswer {
         std::thread::spawn(move || {
             let mut text = Vec::new();
             let read = output.take(LONGEST).read_to_end(&mut text);
-            // Nobody waits any more.
+            // The receiver may have stopped waiting.
             let _ = sender.send(read.map(|_| text));
         });
     }
     let Ok(Ok(text)) = receiver.recv_timeout(PATIENCE) else {
-        // It may have ended by itself.
+        // The helper may have exited already.
         let _ = child.kill();
         let _ = child.wait();
         return HelperAnswer::Failed(format!("did not answer within {} seconds", PATIENCE.as_secs()));
     };
-    // What still writes more than an answer is not waited for.
+    // Do not wait for a helper that exceeds the size limit.
     if text.len() as u64 == LONGEST {
         let _ = child.kill();
     }
@@ -81,7 +81,7 @@ fn answer(mut child: Child, registry: &str) -> HelperAnswer {
     match serde_json::from_slice::<StoredLogin>(&text) {
         Ok(kept) if ended && !kept.username.is_empty() => HelperAnswer::Login((kept.username, kept.secret)),
         Ok(_) if ended => HelperAnswer::Unknown,
-        // The protocol's own sentence for that.
+        // The message that the protocol defines for this case.
         _ if String::from_utf8_lossy(&text).contains("credentials not found") => HelperAnswer::Unknown,
         _ => HelperAnswer::Failed("failed".into()),
     }

@@ -1,4 +1,4 @@
-//! `kk artifact diff`: what a newer bundle brings, and what it leaves out.
+//! `kk artifact diff`: what a newer bundle adds and removes.
 
 use std::path::{Path, PathBuf};
 
@@ -22,16 +22,16 @@ pub struct Compared {
 /// One of the two bundles.
 #[derive(Clone, Debug, Serialize)]
 pub struct Side {
-    /// As it was named.
+    /// The path as given.
     pub path: PathBuf,
-    /// Name in its inventory.
+    /// The name in its inventory.
     pub name: String,
-    /// Digest of its inventory, and so of the whole bundle.
+    /// The digest of its inventory, which covers the whole bundle.
     pub digest: Digest,
 }
 
 impl Compared {
-    /// The changes by what they are changes of, in the order in which they are shown.
+    /// Returns the changes grouped by kind of content, in display order.
     pub fn sections(&self) -> [(&'static str, &[ContentChange]); 5] {
         let diff = &self.diff;
         [
@@ -44,7 +44,7 @@ impl Compared {
     }
 }
 
-/// Reads the two inventories alone, however large the bundles are.
+/// Compares two bundles, reading only their inventories.
 pub fn run(old: &Path, new: &Path) -> Result<Compared, JobError> {
     let (before, after) = (open_bundle::open_bundle(&[old.to_owned()])?, open_bundle::open_bundle(&[new.to_owned()])?);
     Ok(Compared {

@@ -1,4 +1,4 @@
-//! The images of an artifact of KubeKey: each architecture is an image of its own there, with the architecture behind the tag.
+//! The images of a KubeKey artifact, where each architecture is a separate image with an architecture suffix on its tag.
 
 use std::collections::BTreeMap;
 use std::io::Read;
@@ -14,7 +14,7 @@ use crate::printable;
 
 /// Media type of an index (image specification, "Media Types").
 const INDEX: &str = "application/vnd.oci.image.index.v1+json";
-/// Where an index names its images (image specification, "Pre-Defined Annotation Keys").
+/// The annotation with the image name in an index (image specification, "Pre-Defined Annotation Keys").
 const NAME: &str = "org.opencontainers.image.ref.name";
 
 /// One architecture of an image.
@@ -26,7 +26,7 @@ struct Variant {
     blobs: Vec<Digest>,
 }
 
-/// The images that an index lists, and all that they are made of. What is wrong is told in a sentence.
+/// Returns the images in an index and all their blobs. Errors are one sentence.
 pub(super) fn of(index: &[u8], cache: &Cache) -> Result<(Vec<LockedImage>, Vec<LockedBlob>), String> {
     let told = |error: &dyn std::error::Error| format!("images/index.json: {}", printable::chain(error));
     let index: serde_json::Value = serde_json::from_slice(index).map_err(|error| told(&error))?;
@@ -77,7 +77,8 @@ fn variant(
     Ok(Variant { platform, manifest: digest, media_type: image.media_type, size, blobs })
 }
 
-/// An image for one architecture is its manifest; one for several gets an index, which the artifact has not kept.
+/// A single-architecture image is just its manifest. A multi-architecture image gets a new index, because the artifact does not keep the
+/// original.
 fn image(
     cache: &Cache,
     reference: String,

@@ -1,36 +1,36 @@
-//! Where things are in an artifact of KubeKey 3, by their paths. Pure.
+//! The path layout of a KubeKey 3 artifact. No I/O.
 
 use crate::digest::Digest;
 
-/// More than the list of any artifact's images has.
+/// The size limit for an artifact's image index, above that of any real one.
 pub(super) const LARGEST_INDEX: u64 = 16 << 20;
 
-/// What an entry of the archive is.
+/// The kind of an archive entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum ArchiveItem {
-    /// Of an image.
+    /// An image blob.
     Blob(Digest),
     /// The list of images (image specification, image-layout.md).
     Index,
     Program(Program),
-    /// Packages of an operating system, as an ISO image.
+    /// Operating system packages, as an ISO image.
     Packages,
     Other,
 }
 
-/// A program for an architecture.
+/// A binary for one architecture.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Program {
-    /// As the catalog has it.
+    /// The name in the catalog.
     pub name: String,
-    /// With its `v`, where releases have one.
+    /// With the `v` prefix if the project's releases use one.
     pub version: String,
     pub arch: String,
-    /// The file is the one that the project publishes, and not what was in it.
+    /// The file is the one that the project publishes, not something extracted from it.
     pub is_as_published: bool,
 }
 
-/// Reads `images/blobs/sha256/…` and `kube/v1.33.4/amd64/kubeadm`.
+/// Parses paths such as `images/blobs/sha256/…` and `kube/v1.33.4/amd64/kubeadm`.
 pub(super) fn item(path: &str) -> ArchiveItem {
     let words: Vec<&str> = path.trim_start_matches("./").split('/').collect();
     match words[..] {
@@ -48,9 +48,9 @@ fn program(folder: &str, version: &str, arch: &str, file: &str) -> ArchiveItem {
         ("kube", "kubeadm" | "kubelet" | "kubectl") => (file, true),
         ("cni", file) if file.starts_with("calicoctl") => ("calicoctl", true),
         ("etcd" | "cni" | "crictl" | "containerd" | "runc" | "docker" | "cri-dockerd", _) => (folder, true),
-        // Its archive was unpacked.
+        // KubeKey stores the unpacked binary.
         ("helm", _) => ("helm", false),
-        // KubeKey has a build of its own.
+        // KubeKey uses its own build.
         ("registry", _) => ("docker-registry", false),
         ("harbor", _) => ("harbor", true),
         ("compose", _) => ("docker-compose", true),

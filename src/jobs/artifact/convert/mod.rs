@@ -1,7 +1,7 @@
-//! `kk artifact convert`: an artifact of KubeKey becomes a manifest whose content is here already.
+//! `kk artifact convert`: turns a KubeKey artifact into a manifest whose content is already cached.
 //!
-//! What the artifact has goes into the cache of exports, under the names that they look for, and the lock says so. An export of the
-//! manifest then downloads what is missing alone.
+//! The artifact's content goes into the export cache under the names that exports look up, and is recorded in the lock. Exporting the
+//! manifest then downloads only what is missing.
 
 mod images;
 mod layout;
@@ -29,10 +29,10 @@ use crate::manifest::lock::{ChecksumSource, LockedComponent};
 use crate::printable;
 use layout::{ArchiveItem, Program};
 
-/// What the command was asked to do.
+/// The options of `kk artifact convert`.
 pub struct ConvertOptions {
     pub artifact: PathBuf,
-    /// The manifest that is written; its lock comes beside it.
+    /// The manifest to write; its lock is written next to it.
     pub manifest: PathBuf,
     pub name: String,
     pub overwrite: bool,
@@ -44,15 +44,15 @@ pub struct ConvertOptions {
 pub struct Converted {
     pub manifest: PathBuf,
     pub images: usize,
-    /// Programs, each once for each architecture.
+    /// The number of binaries, counted once per architecture.
     pub components: usize,
-    /// Programs that the artifact has in a form that bundles have not: the export downloads them.
+    /// Binaries that the artifact has in a form that bundles do not use; the export downloads them.
     pub missing: Vec<String>,
-    /// Images of packages that were left in the artifact.
+    /// The package ISO images that were not converted.
     pub packages: Vec<String>,
 }
 
-/// Reads the artifact once.
+/// Converts the artifact in a single pass.
 pub async fn run(options: &ConvertOptions, events: &Events) -> Result<Converted, JobError> {
     check_name(&options.name)?;
     let manifest = files::refuse_output(&options.manifest, options.overwrite)?;
@@ -85,7 +85,7 @@ pub async fn run(options: &ConvertOptions, events: &Events) -> Result<Converted,
     Ok(converted)
 }
 
-/// What an artifact has besides its blobs.
+/// The contents of an artifact other than its blobs.
 #[derive(Default)]
 struct ArtifactDocuments {
     index: Option<Vec<u8>>,
@@ -95,12 +95,12 @@ struct ArtifactDocuments {
 }
 
 impl ArtifactDocuments {
-    /// The programs as the lock has them. The draft names them, and what is missing.
+    /// Returns the lock entries for the binaries. Adds them, and those that are missing, to the draft.
     fn components(&mut self, catalog: &Catalog, draft: &mut ManifestDraft) -> Vec<LockedComponent> {
         let mut locked = Vec::new();
         for (program, sha256, size) in std::mem::take(&mut self.programs) {
             let Program { name, version, arch, is_as_published } = program;
-            // What is no version is not written into a manifest.
+            // Do not write an invalid version into the manifest.
             let Ok(location) = catalog.locate(&name, &version, &arch) else { continue };
             if !draft.arches.contains(&arch) {
                 draft.arches.push(arch.clone());
@@ -170,7 +170,7 @@ fn read(path: &Path, cache: &Cache, found: &mut ArtifactDocuments, events: &Even
     Ok(())
 }
 
-/// An archive as a tar, whatever it is compressed with.
+/// Opens an archive as a tar stream, whatever its compression.
 pub(in crate::jobs::artifact) fn unpacked(path: &Path) -> io::Result<Box<dyn Read>> {
     let mut start = Vec::new();
     disk::open(path)?.take(512).read_to_end(&mut start)?;
@@ -182,7 +182,7 @@ pub(in crate::jobs::artifact) fn unpacked(path: &Path) -> io::Result<Box<dyn Rea
     })
 }
 
-/// Digest and size of an entry, which is in the cache from here on.
+/// Stores an entry in the cache and returns its digest and size.
 fn keep(cache: &Cache, name: &str, entry: &mut impl Read, path: &Path) -> Result<(Digest, u64), JobError> {
     let copied = cache.keep(name, |part| io::copy(entry, part).map(drop)).map_err(|error| kept(path, error))?;
     let cached = copied.map_err(|error| {

@@ -1,4 +1,4 @@
-//! Finishing touches: what a bundle carries beyond what was fetched.
+//! The files that a bundle contains in addition to the downloaded content.
 
 use std::path::Path;
 
@@ -12,7 +12,7 @@ use crate::jobs::artifact::sign::Signer;
 use crate::manifest::Lock;
 use crate::yaml;
 
-/// The manifest and the lock, so that a site sees what it was asked for and can have it made again.
+/// Adds the manifest and the lock, so that a site can see what was requested and have the bundle rebuilt.
 pub(super) fn manifest_and_lock(
     assembled: &mut Assembled,
     source: &ManifestSource,
@@ -23,8 +23,8 @@ pub(super) fn manifest_and_lock(
     assembled.add_file("manifest.lock", &lock)
 }
 
-/// Keeps the inventory for later exports. An export without a cache leaves this alone behind, and goes without it where there
-/// is no directory; what an earlier one without a cache left beside the output goes.
+/// Stores the inventory for later exports. It is the only file that an export without a cache leaves, and is skipped if there is no
+/// directory for it. Also removes what an earlier export without a cache left next to the output.
 pub(super) fn record(
     assembled: &Assembled,
     options: &ExportOptions,
@@ -44,7 +44,7 @@ pub(super) fn record(
     Ok(())
 }
 
-/// The manifest as written, unless it holds secrets: these stay on this side.
+/// Returns the manifest as written, unless it contains secrets, which must stay on the connected side.
 fn carried_manifest(source: &ManifestSource) -> Result<String, JobError> {
     if source.manifest.spec.registry.auths.values().all(|auth| auth.password.is_none()) {
         return Ok(source.text.clone());
@@ -53,7 +53,7 @@ fn carried_manifest(source: &ManifestSource) -> Result<String, JobError> {
         .map_err(|error| JobError::internal("the manifest cannot be written without its secrets", error))
 }
 
-/// The content of `bundle.sig` for what was assembled, which must not change any more.
+/// Returns the content of `bundle.sig`. The assembled bundle must not change afterwards.
 pub(super) fn signature(assembled: &Assembled, signer: &Signer) -> Result<Vec<u8>, JobError> {
     let json = assembled.inventory.to_json();
     signer.sign(&json.map_err(|error| JobError::internal("the inventory cannot be written", error))?)

@@ -1,4 +1,4 @@
-//! Refuses an Application that no site could deploy: its files are too large, or its charts name images that the bundle lacks.
+//! Rejects an Application that no site could deploy: its files are too large, or its charts use images that the bundle lacks.
 
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -23,7 +23,7 @@ use crate::quantity;
 /// The most data that Kubernetes stores in a ConfigMap or a Secret, in bytes.
 const LARGEST_OBJECT: usize = 1 << 20;
 
-/// What is wrong with the vendor's files, a sentence each.
+/// Returns the problems with the vendor's files, one sentence each.
 pub(super) fn oversized(source: &ManifestSource, file: &ApplicationFile) -> Vec<String> {
     let (mut files, mut mistakes) = (BTreeMap::new(), Vec::new());
     for path in file.spec.texts() {

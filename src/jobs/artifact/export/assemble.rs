@@ -1,4 +1,4 @@
-//! From the lock and the cache to an inventory whose every entry has a source.
+//! Builds, from the lock and the cache, an inventory in which every entry has a source.
 
 use std::collections::HashMap;
 use std::fs::File;
@@ -17,20 +17,20 @@ use crate::fetch::{Cache, Cached};
 use crate::manifest::{Lock, ManifestFile};
 use crate::packages::{self, PackageSet, PackagesError};
 
-/// All that goes into a bundle: what it will say that it holds, and where the bytes are.
+/// Everything that goes into a bundle: its inventory, and the location of each entry's bytes.
 pub(super) struct Assembled {
-    /// Complete, and not sorted before [`Assembled::sort`].
+    /// Complete, but unsorted until [`Assembled::sort`].
     pub inventory: Inventory,
     pub cache: Arc<Cache>,
     by_digest: HashMap<Digest, Cached>,
-    /// What the base holds: known, and perhaps nowhere here.
+    /// The contents of the base: their metadata is known, but their bytes may not be available locally.
     held: HashMap<Digest, Cached>,
-    /// Nothing is kept: only what the inventory will be counts.
+    /// Nothing is stored; only the resulting inventory matters.
     is_forecast: bool,
 }
 
 impl Assembled {
-    /// All that the lock names, from the cache, or by name alone where the base has it.
+    /// Assembles everything in the lock from the cache, or by metadata only if the base has it.
     pub fn of(
         manifest: &ManifestFile,
         wanted: &WantedContent,
@@ -42,7 +42,7 @@ impl Assembled {
         Self::with(manifest, wanted, lock, cache, held, false)
     }
 
-    /// All that a lock names as it will be after the download: what is `expected` need not be here.
+    /// Assembles the lock as it will be after the download. The `expected` contents need not be present.
     pub fn expected(
         manifest: &ManifestFile,
         wanted: &WantedContent,
@@ -78,7 +78,7 @@ impl Assembled {
         Ok(assembled)
     }
 
-    /// Keeps a content that is made here. The same name stands for the same content.
+    /// Stores locally generated content. The same name must always mean the same content.
     pub fn keep(&self, name: &str, content: &mut dyn Read) -> Result<io::Result<Cached>, JobError> {
         if !self.is_forecast {
             return self.cache.keep(name, |part| io::copy(content, part).map(drop)).map_err(network);
@@ -93,7 +93,7 @@ impl Assembled {
         Ok(Cached::elsewhere(Measured::of(bytes)))
     }
 
-    /// An image that has two names is one image.
+    /// Makes two names of an image refer to the same image.
     fn originals(&mut self, wanted: &WantedContent) {
         for (copy, original) in &wanted.originals {
             if let Some(image) = self.inventory.images.iter().find(|image| image.reference == *copy).cloned() {
@@ -110,13 +110,13 @@ impl Assembled {
         Ok(())
     }
 
-    /// Adds a blob whose bytes are in memory, and gives its descriptor (OCI image specification, "Content Descriptors").
+    /// Adds a blob from memory and returns its descriptor (OCI image specification, "Content Descriptors").
     pub fn add_blob(&mut self, bytes: &[u8], media_type: &str) -> Result<serde_json::Value, JobError> {
         let cached = self.take_in(bytes)?;
         Ok(self.add_cached(cached, media_type))
     }
 
-    /// Adds a blob that is in the cache, and gives its descriptor.
+    /// Adds a cached blob and returns its descriptor.
     pub fn add_cached(&mut self, cached: Cached, media_type: &str) -> serde_json::Value {
         let measured = cached.measured.clone();
         let (digest, size, blake3) = (measured.sha256, measured.size, measured.blake3);
@@ -127,7 +127,7 @@ impl Assembled {
         serde_json::json!({ "mediaType": media_type, "digest": digest, "size": size })
     }
 
-    /// Whether some of it may be nowhere here.
+    /// Whether there is a base, whose contents may not be available locally.
     pub fn has_base(&self) -> bool {
         !self.held.is_empty()
     }
@@ -137,7 +137,7 @@ impl Assembled {
         self.inventory.sort();
     }
 
-    /// Where the bytes of this digest are.
+    /// Returns the location of the bytes with this digest.
     pub fn source(&self, digest: &Digest) -> Option<&Cached> {
         self.by_digest.get(digest)
     }
@@ -150,17 +150,16 @@ impl Assembled {
         cached.open()
     }
 
-    /// How many entries have these bytes.
+    /// Returns the number of entries with this digest.
     pub fn uses(&self, digest: &Digest) -> usize {
         let entries = self.inventory.entries().filter(|entry| entry.sha256 == *digest).count();
         entries + usize::from(self.inventory.blob(digest).is_some())
     }
 
-    /// Forgets the files of the cache whose bytes are no longer what they were: a disk rots, or lost power before it had
-    /// them. Says how many there were.
+    /// Evicts cache files that were corrupted, for example by bit rot or a power loss. Returns their number.
     pub fn forget_what_changed(&self) -> usize {
         let changed = self.by_digest.values().filter(|cached| cached.is_here() && !is_intact(cached));
-        // What cannot be removed stays bad, and fails the next attempt too.
+        // A file that cannot be removed stays corrupt, and fails the next attempt too.
         changed.map(|cached| self.cache.evict(&cached.measured.sha256)).filter(Result::is_ok).count()
     }
 
@@ -245,7 +244,7 @@ fn is_intact(cached: &Cached) -> bool {
     hashed.is_ok() && hasher.finalize().to_hex().as_str() == cached.measured.blake3.0
 }
 
-/// The package set of what was fetched: itself, or what is made of an ISO image, so that hosts need not mount anything.
+/// Returns the package set for a download. An ISO image is converted, so that hosts need not mount anything.
 fn package_set(cache: &Cache, what: &CarriedKind, cached: Cached) -> Result<Cached, JobError> {
     let failed = |error: PackagesError| {
         JobError::new(Kind::File, format!("{} cannot be packed", what.title()))
@@ -260,7 +259,7 @@ fn package_set(cache: &Cache, what: &CarriedKind, cached: Cached) -> Result<Cach
     cache.keep(&name, |part| packages::from_iso(&mut file, part).map(drop)).map_err(network)?.map_err(failed)
 }
 
-/// A file that can be read at any place: what lies compressed in the cache is unpacked for it.
+/// Returns a seekable file, decompressing the cached content if needed.
 fn seekable(cache: &Cache, cached: &Cached) -> io::Result<File> {
     if cached.is_plain() {
         return disk::open(&cached.path);

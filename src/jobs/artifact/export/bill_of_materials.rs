@@ -1,4 +1,4 @@
-//! The bill of materials that a bundle carries of itself.
+//! The bill of materials that is included in a bundle.
 
 use std::io::{self, Read};
 use std::path::PathBuf;
@@ -11,7 +11,7 @@ use crate::event::Events;
 use crate::fetch::Cache;
 use crate::sbom::{self, Depth, MissingContent, Scanner};
 
-/// Adds the bill of materials of what was assembled and sorted; nothing where none is wanted.
+/// Adds the bill of materials for the assembled and sorted contents, if one is requested.
 pub(super) async fn add(
     mut assembled: Assembled,
     depth: Option<Depth>,
@@ -29,7 +29,7 @@ pub(super) async fn add(
     making.await.map_err(|error| JobError::internal("the SBOM cannot be made", error))?
 }
 
-/// Where it is kept what layers say.
+/// Returns the directory for cached layer scan results.
 pub(super) fn layers(cache: &Cache) -> PathBuf {
     cache.root().join("layers")
 }
@@ -39,7 +39,7 @@ fn bytes(assembled: &Assembled, depth: Depth, interrupt: &Interrupt, events: &Ev
         if interrupt.is_set() {
             return Err(io::Error::other("interrupted"));
         }
-        // By its digest: what the base holds was not fetched, and may be in the cache all the same.
+        // Look up by digest: content of the base was not fetched, but may still be in the cache.
         let cached = assembled.cache.find(digest).map_err(io::Error::other)?;
         let cached = cached.ok_or_else(|| io::Error::new(io::ErrorKind::NotFound, digest.to_string()))?;
         cached.open()
@@ -67,7 +67,7 @@ fn bytes(assembled: &Assembled, depth: Depth, interrupt: &Interrupt, events: &Ev
         .map_err(|error| JobError::internal("the SBOM cannot be written", error))
 }
 
-/// A bill that lacked packages of layers which lie elsewhere would be another than that of the whole bundle.
+/// The error for unavailable layers. Without their packages, the bill of materials would differ from that of the full bundle.
 fn left_out(error: &io::Error) -> JobError {
     JobError::new(
         Kind::Usage,

@@ -1,4 +1,4 @@
-//! Charts of the connected side: found in repositories and registries, and looked into once they are here.
+//! Charts on the connected side: locates them in repositories and registries, and checks them after download.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -20,14 +20,14 @@ use crate::image::pull::fetch_manifest;
 use crate::oci::Reference;
 use crate::printable;
 
-/// The repositories that were asked in this export: each index is fetched once.
+/// The chart repositories used in this export; each index is fetched once.
 #[derive(Default)]
 pub(super) struct Charts {
     indexes: Mutex<HashMap<String, Arc<OnceCell<Arc<String>>>>>,
 }
 
 impl Charts {
-    /// Where a repository's index says that a chart lies.
+    /// Returns a chart's location from the repository's index.
     pub async fn in_repository(
         &self,
         client: &DownloadClient,
@@ -41,7 +41,7 @@ impl Charts {
         let url = repository::index_url(address);
         let fetching = cell.get_or_try_init(async || client.text_up_to(&url, LARGEST_INDEX).await.map(Arc::new));
         let index = fetching.await.map_err(|error| ExportFinding::of_server(&title, &error))?.clone();
-        // A long index takes a second or two, in which others go on.
+        // Parsing a large index takes a second or two, so do not block other tasks.
         let asked = (address.to_owned(), name.to_owned(), version.to_owned());
         let finding = tokio::task::spawn_blocking(move || repository::find(&index, &asked.0, &asked.1, &asked.2));
         let found = finding.await.map_err(|error| named(error.to_string()))?;
@@ -50,7 +50,7 @@ impl Charts {
     }
 }
 
-/// The blob that is a chart in a registry, by the manifest that its tag names today; by the lock's digest where there is one.
+/// Returns a chart's blob in a registry: by the lock's digest if there is one, otherwise by its tag's current manifest.
 pub(super) async fn in_registry(
     registries: &Registries,
     address: &str,
@@ -86,7 +86,7 @@ pub(super) async fn in_registry(
     Ok((FileLocation::Blob { reference, digest: archive.digest, size: archive.size }, Some(archive.digest)))
 }
 
-/// Whether what was fetched is the chart that the manifest names.
+/// Checks that the download is the chart that the manifest specifies.
 pub(super) fn check(cached: &Cached, name: &str, version: &str) -> Result<(), ChartError> {
     let file = cached.open().map_err(ChartError::Form)?;
     ChartContents::read(file)?.is(name, version)

@@ -1,4 +1,4 @@
-//! What the receiving site has already: a delta bundle leaves that out.
+//! The base of a delta bundle: content that the receiving site already has, and that the delta omits.
 
 use std::collections::HashMap;
 use std::io::Read;
@@ -18,14 +18,14 @@ use crate::trust::receipt;
 pub(super) struct DeltaBase {
     name: String,
     release: Option<u64>,
-    /// Digest of its inventory, made whole.
+    /// The digest of its complete inventory.
     digest: Digest,
-    /// What is worth leaving out.
+    /// The contents that are worth omitting.
     held: HashMap<Digest, ExpectedContent>,
 }
 
-/// Reads the inventory of the base, if one was named: from a bundle, from a file that holds the inventory itself, or, for
-/// a receipt, from the record of exports in the cache at `root`.
+/// Reads the inventory of the base, if one was given: from a bundle, from an inventory file, or, for a receipt, from the export records in
+/// the cache at `root`.
 pub(super) fn read(paths: &[PathBuf], root: &Path) -> Result<Option<DeltaBase>, JobError> {
     let inventory = match paths {
         [] => return Ok(None),
@@ -43,7 +43,7 @@ pub(super) fn read(paths: &[PathBuf], root: &Path) -> Result<Option<DeltaBase>, 
     Ok(Some(DeltaBase { name: inventory.name, release: inventory.release, digest, held }))
 }
 
-/// The inventory that a text gives or names; `None` for what is no text of ours.
+/// Returns the inventory that a text file contains or refers to; `None` if it is neither an inventory nor a receipt.
 fn of_text(path: &Path, root: &Path) -> Result<Option<Inventory>, JobError> {
     let unread = |source| JobError::new(Kind::File, format!("{} cannot be read", path.display())).because(source);
     let mut start = [0u8; 16];
@@ -80,7 +80,7 @@ fn of_receipt(path: &Path, text: &str, root: &Path) -> Result<Inventory, JobErro
 }
 
 impl DeltaBase {
-    /// Refuses a number of the delivery that the sites would refuse which have this base. Of an application, each delivery has a higher one.
+    /// Rejects a release number that sites with this base would reject. Each delivery of an application needs a higher number.
     pub fn refuse_release(&self, name: &str, release: Option<u64>, is_application: bool) -> Result<(), JobError> {
         let Some(then) = self.release.filter(|_| self.name == name) else { return Ok(()) };
         let rises = release.is_some_and(|now| now > then || (now == then && !is_application));
@@ -93,17 +93,17 @@ impl DeltaBase {
         Err(JobError::new(Kind::File, message).hint(format!("write release: {} into the file", then.saturating_add(1))))
     }
 
-    /// What the base holds by this digest, as if it were in the cache.
+    /// Returns the base's content with this digest, as if it were cached.
     pub fn find(&self, digest: &Digest) -> Option<Cached> {
         self.held.get(digest).map(cached)
     }
 
-    /// All that the base holds.
+    /// Returns all contents of the base.
     pub fn contents(&self) -> HashMap<Digest, Cached> {
         self.held.iter().map(|(digest, content)| (*digest, cached(content))).collect()
     }
 
-    /// Marks as absent what the base holds.
+    /// Marks the contents of the base as absent in the inventory.
     pub fn leave_out(&self, inventory: &mut Inventory, events: &Events) {
         let base = inventory::Base { name: self.name.clone(), digest: self.digest };
         inventory.leave_out(base, |digest, size| self.held.get(digest).is_some_and(|content| content.size == size));
@@ -115,7 +115,7 @@ impl DeltaBase {
 
 fn cached(content: &ExpectedContent) -> Cached {
     let (sha256, blake3, size) = (content.sha256, content.blake3.clone(), content.size);
-    // Nothing is read from here: what the base holds is left out before the bundle is written.
+    // This is never read: the base's contents are omitted before the bundle is written.
     Cached::elsewhere(Measured { sha256, blake3, size })
 }
 
@@ -136,7 +136,7 @@ mod tests {
         );
         assert!(told(Some(3), "shop", None, false).unwrap().starts_with("shop has no release number"));
         assert!(told(Some(3), "shop", Some(2), false).is_some());
-        // A platform may be exported again with the number that it has.
+        // A platform may be exported again with the same release number.
         assert_eq!(told(Some(3), "shop", Some(3), false), None);
         assert_eq!([told(None, "shop", None, true), told(Some(3), "platform", None, true)], [None, None]);
     }

@@ -1,4 +1,4 @@
-//! Everything into the cache, side by side, each thing once.
+//! Downloads everything into the cache, in parallel and without duplicates.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -27,7 +27,7 @@ use crate::quantity::bytes;
 
 const NO_ROOM: &str = "Free some space there, or set KK_CACHE to a directory on another disk.";
 
-/// Fetches what a resolution names.
+/// Fetches the items of a resolution.
 pub(super) struct Fetcher<'a> {
     pub client: &'a DownloadClient,
     pub registries: &'a Registries,
@@ -35,20 +35,20 @@ pub(super) struct Fetcher<'a> {
     pub lock_path: &'a Path,
     /// Paths in the manifest are relative to this.
     pub folder: &'a Path,
-    /// What it holds is not fetched, except the documents of images.
+    /// The contents of the base are not fetched, except image indexes and manifests.
     pub base: Option<&'a DeltaBase>,
     pub concurrency: usize,
-    /// What is fetched takes the form that it has in a bundle of this format.
+    /// Store downloads in the form that they have in a bundle of this format.
     pub staged: Option<ArchiveFormat>,
-    /// Large contents go to their places in this bundle.
+    /// Write large contents directly to their offsets in this bundle.
     pub placed: Option<&'a PlacedBundle>,
     pub events: &'a Events,
 }
 
-/// All is in the cache.
+/// The result of a completed fetch.
 pub(super) struct Fetched {
     pub lock: Lock,
-    /// Bytes that were not there before.
+    /// The number of bytes that were not cached before.
     pub bytes: u64,
 }
 
@@ -69,7 +69,7 @@ impl FetchItem<'_> {
         }
     }
 
-    /// Where it is in the bundle.
+    /// Returns the path in the bundle.
     pub fn path(&self) -> String {
         match self {
             Self::Component(one) => one.wanted.path(),
@@ -78,7 +78,7 @@ impl FetchItem<'_> {
         }
     }
 
-    /// Of blobs.
+    /// Returns the media type of a blob.
     pub fn media_type(&self) -> Option<&str> {
         match self {
             Self::Blob(one) => Some(&one.blob.media_type),
@@ -86,7 +86,7 @@ impl FetchItem<'_> {
         }
     }
 
-    /// Bytes, as far as anybody said.
+    /// Returns the size in bytes, if known.
     pub fn size(&self) -> Option<u64> {
         match self {
             Self::Component(one) => one.expected.size.or(one.estimate),
@@ -95,7 +95,7 @@ impl FetchItem<'_> {
         }
     }
 
-    /// Whether it is a file of this machine: copied, not downloaded.
+    /// Whether this is a local file, which is copied instead of downloaded.
     pub fn is_local(&self) -> bool {
         match self {
             Self::Component(one) => one.wanted.local.is_some(),
@@ -104,7 +104,8 @@ impl FetchItem<'_> {
         }
     }
 
-    /// Digest and size, where they need no look at the bytes. Of a further file no server's word is taken for its size.
+    /// Returns the digest and size if they are known without reading the content. For an extra file, the size reported by a server is not
+    /// trusted.
     fn told(&self) -> Option<(Digest, u64)> {
         let size = if let Self::File(one) = self { one.expected.size } else { self.size() };
         Some((self.expected().sha256?, size?))
@@ -132,15 +133,15 @@ impl FetchItem<'_> {
 /// Why one thing could not be fetched.
 struct FetchFailure {
     message: String,
-    /// The disk's fault rather than the network's.
+    /// A disk error rather than a network error.
     disk: bool,
-    /// Upstream has other bytes than the lock says.
+    /// The upstream content differs from the lock.
     changed: bool,
-    /// Another attempt may succeed.
+    /// The failure is transient.
     passing: bool,
 }
 
-/// Everything that a resolution names: components, then files, then blobs.
+/// Returns all items of a resolution: components, then files, then blobs.
 pub(super) fn items(resolution: &Resolution) -> Vec<FetchItem<'_>> {
     let mut items: Vec<FetchItem<'_>> = resolution.components.iter().map(FetchItem::Component).collect();
     items.extend(resolution.files.iter().map(FetchItem::File));
@@ -157,7 +158,7 @@ impl Fetcher<'_> {
         Ok(Fetched { lock, bytes })
     }
 
-    /// The lock of a resolution. Only what nobody tells the digest and size of is fetched.
+    /// Returns the lock for a resolution. Fetches only items whose digest and size are unknown.
     pub async fn lock(&self, resolution: Resolution) -> Result<Lock, JobError> {
         let items = items(&resolution);
         let untold: Vec<FetchItem<'_>> = items.iter().filter(|item| item.told().is_none()).copied().collect();
@@ -174,7 +175,7 @@ impl Fetcher<'_> {
         Ok(lock(&resolution, &found))
     }
 
-    /// Fetches side by side; gives what is in the cache then, in the items' order, and the bytes that were not there.
+    /// Fetches in parallel. Returns the cached contents in item order, and the number of bytes that were not cached before.
     async fn fetch_all(&self, items: &[FetchItem<'_>]) -> Result<(Vec<Cached>, u64), JobError> {
         let missing = self.missing(items)?;
         let total = missing.iter().fold(0u64, |sum, size| sum.saturating_add(*size));
@@ -183,7 +184,7 @@ impl Fetcher<'_> {
             items.iter().filter(|item| item.is_local()).filter_map(FetchItem::size).fold(0, u64::saturating_add);
         self.room_for(total, copied)?;
 
-        // The largest first, so that no long download is left over at the end.
+        // Largest first, so that no long download runs alone at the end.
         let mut order: Vec<usize> = (0..items.len()).collect();
         order.sort_by_key(|at| std::cmp::Reverse(items[*at].size().unwrap_or(u64::MAX)));
         let failed = AtomicBool::new(false);
@@ -216,7 +217,7 @@ impl Fetcher<'_> {
         Ok((cached, total))
     }
 
-    /// The sizes of what is not in the cache, each digest once.
+    /// Returns the sizes of the items that are not cached, once per digest.
     pub fn missing(&self, items: &[FetchItem<'_>]) -> Result<Vec<u64>, JobError> {
         let mut sizes = Vec::new();
         let mut seen: BTreeSet<Digest> = BTreeSet::new();
@@ -234,9 +235,9 @@ impl Fetcher<'_> {
         Ok(sizes)
     }
 
-    /// Says so before the download rather than in the middle of it.
+    /// Checks the free disk space before the download, rather than failing midway.
     fn room_for(&self, total: u64, copied: u64) -> Result<(), JobError> {
-        // Where it cannot be told, the disk tells itself.
+        // If the free space is unknown, a full disk shows up later as a write error.
         let Ok(free) = fs4::available_space(self.cache.root()) else { return Ok(()) };
         if free >= total.saturating_add(copied) {
             return Ok(());
@@ -248,16 +249,16 @@ impl Fetcher<'_> {
         Err(JobError::new(Kind::Internal, message).hint(NO_ROOM))
     }
 
-    /// What the base says of an item that need not be fetched.
+    /// Returns the base's entry for an item that need not be fetched.
     pub fn in_base(&self, item: &FetchItem<'_>) -> Option<Cached> {
-        // Manifests and signatures are read here.
+        // The export itself reads manifests and signatures.
         if matches!(item, FetchItem::Blob(blob) if blob.document || cosign::is_signature(&blob.blob.media_type)) {
             return None;
         }
         self.base?.find(&item.expected().sha256?)
     }
 
-    /// The cache in the form that an item is taken in.
+    /// Returns the cache, configured for the form in which this item is stored.
     fn cache_for(&self, item: FetchItem<'_>) -> Arc<Cache> {
         if let Some(place) = self.placed.and_then(|placed| placed.place(&item.path())) {
             return self.cache.at(place);
@@ -338,7 +339,7 @@ impl Fetcher<'_> {
         }
     }
 
-    /// A file of this machine, or a chart's directory.
+    /// Copies a local file or chart directory into the cache.
     async fn local(&self, cache: &Arc<Cache>, path: &Path, expected: &Expected) -> Result<Cached, BlobError> {
         let cached = match path.is_dir() {
             true => self.cache.insert(&pack_folder(path).await?)?,
@@ -364,7 +365,7 @@ impl Fetcher<'_> {
 
     fn error(&self, mut failures: Vec<FetchFailure>) -> JobError {
         if let Some(at) = failures.iter().position(|failure| failure.disk) {
-            // The disk fails all that is under way in the same way.
+            // A disk error fails all running downloads in the same way.
             return JobError::new(Kind::Internal, "some downloads failed")
                 .details([failures.swap_remove(at).message])
                 .hint(NO_ROOM);
@@ -386,7 +387,7 @@ impl Fetcher<'_> {
     }
 }
 
-/// The lock of a resolution; `found` has digests and sizes in the order of the items.
+/// Builds the lock for a resolution; `found` has the digests and sizes in item order.
 pub(super) fn lock(resolution: &Resolution, found: &[(Digest, u64)]) -> Lock {
     let (components, rest) = found.split_at(resolution.components.len().min(found.len()));
     let components = resolution.components.iter().zip(components).map(|(resolved, (sha256, size))| LockedComponent {

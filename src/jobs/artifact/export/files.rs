@@ -1,5 +1,5 @@
-//! What is carried besides components and images: packages of operating systems, charts, and plain files, those of addons and of an
-//! application too; and where each is asked for.
+//! The bundle's files other than components and images, and their sources: operating system packages, charts, and plain files, including
+//! those of addons and applications.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -25,11 +25,11 @@ use crate::yaml::{self, nearest};
 pub(super) struct CarriedFile {
     pub what: CarriedKind,
     pub origin: FileOrigin,
-    /// As the manifest has it.
+    /// The checksum from the manifest.
     pub checksum: Option<Digest>,
 }
 
-/// What a file is, and so where it is in the bundle.
+/// The kind of a file, which determines its path in the bundle.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum CarriedKind {
     File { name: String },
@@ -37,22 +37,22 @@ pub(super) enum CarriedKind {
     Chart { name: String, version: String },
 }
 
-/// Where a file comes from, as the manifest says.
+/// The source of a file, as given in the manifest.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum FileOrigin {
     Url(String),
     /// Relative to the manifest; a chart may be a directory.
     Path(String),
-    /// A chart in the repository at this address, which has an index.
+    /// A chart in the indexed repository at this URL.
     Repository(String),
-    /// A chart in a registry: `oci://host/path`, below which it has its name.
+    /// A chart in a registry, under `oci://host/path`.
     Registry(String),
-    /// `kk` has it in itself.
+    /// Built into `kk`.
     Own(Vec<u8>),
 }
 
 impl CarriedKind {
-    /// Where it is in the bundle.
+    /// Returns the path in the bundle.
     pub fn path(&self) -> String {
         match self {
             Self::File { name } => format!("files/{name}"),
@@ -72,7 +72,7 @@ impl CarriedKind {
 }
 
 impl FileOrigin {
-    /// As the lock and the inventory have it.
+    /// Returns the origin as written in the lock and the inventory.
     pub fn text(&self) -> &str {
         match self {
             Self::Url(text) | Self::Path(text) | Self::Repository(text) | Self::Registry(text) => text,
@@ -84,7 +84,7 @@ impl FileOrigin {
         if url.is_empty() { Self::Path(path.to_owned()) } else { Self::Url(url.to_owned()) }
     }
 
-    /// Of a chart.
+    /// Returns the origin of a chart from its `repo`.
     pub fn published(repo: &str) -> Self {
         match repo.starts_with("oci://") {
             true => Self::Registry(repo.to_owned()),
@@ -93,13 +93,13 @@ impl FileOrigin {
     }
 }
 
-/// Where the bytes of a file are asked for.
+/// The resolved location of a file's bytes.
 #[derive(Clone, Debug)]
 pub(super) enum FileLocation {
     Url(String),
     /// Relative to the manifest.
     Path(String),
-    /// Here already.
+    /// Already in memory.
     Own(Vec<u8>),
     /// A blob of a registry.
     Blob {
@@ -109,9 +109,9 @@ pub(super) enum FileLocation {
     },
 }
 
-/// What the lock says of a file.
+/// A file's entry in the lock.
 pub(super) struct Locked {
-    /// Of a chart in a repository with an index.
+    /// The download URL, for a chart from an indexed repository.
     pub url: String,
     pub sha256: Digest,
     /// Bytes.
@@ -119,10 +119,10 @@ pub(super) struct Locked {
     pub source: ChecksumSource,
 }
 
-/// What was looked for, or why it cannot be had.
+/// The result of locating a file, or why it is unavailable.
 pub(super) type LocatedFile<T> = Result<T, ExportFinding>;
 
-/// Everything of this kind that a manifest names. Names and sources were checked when it was loaded.
+/// Returns all such files in a manifest. Names and sources were validated when it was loaded.
 pub(super) fn of(
     source: &ManifestSource,
     of_addons: Vec<CarriedFile>,
@@ -143,7 +143,7 @@ pub(super) fn of(
     }
     for system in &spec.operating_systems {
         let Some(iso) = &system.repository.iso else { continue };
-        // Existing manifests leave both empty where there is nothing to carry.
+        // Existing manifests leave both fields empty if there are no packages.
         if iso.url.is_empty() && iso.local_path.is_empty() {
             continue;
         }
@@ -168,7 +168,7 @@ pub(super) fn of(
         {
             mistakes.push(format!("{}: {reason}", one.what.title()));
         }
-        // Said before anything is downloaded: a bundle cannot be written with it.
+        // Report an invalid path before anything is downloaded, because the bundle could not be written.
         if let Some(reason) = path_trouble(&one.what.path()) {
             mistakes.push(format!("{:?} cannot be a path in a bundle: {reason}", one.what.path()));
         }
@@ -187,12 +187,12 @@ pub(super) fn of(
     carried
 }
 
-/// Where the file of an addon lies among the files of a bundle.
+/// Returns the path of an addon's file among the bundle's files.
 fn of_addon(name: &str) -> String {
     format!("addons/{name}.yaml")
 }
 
-/// What addons consist of besides programs and images: the file that says how each is installed, and its chart.
+/// Returns the files of the addons other than binaries and images: each one's installation settings and chart.
 pub(super) fn of_addons(source: &ManifestSource, mistakes: &mut Vec<String>) -> Vec<CarriedFile> {
     let mut carried = Vec::new();
     for (name, Preset { chart, .. }) in &source.addons {
@@ -223,7 +223,7 @@ fn own_chart(chart: &PresetChart, rewrite: impl Fn(&str) -> Vec<u8>) -> Result<F
     folder::archive(&chart.name, files).map(FileOrigin::Own).map_err(|error| format!("chart {}: {error}", chart.name))
 }
 
-/// The file of an application, for the site: without accounts of the vendor's registries.
+/// Returns the application file for the site, without the credentials of the vendor's registries.
 pub(super) fn of_application(file: &ApplicationFile) -> Result<CarriedFile, JobError> {
     let mut file = file.clone();
     file.spec = file.spec.for_sites();
@@ -233,7 +233,7 @@ pub(super) fn of_application(file: &ApplicationFile) -> Result<CarriedFile, JobE
     Ok(CarriedFile { what, origin: FileOrigin::Own(text.into_bytes()), checksum: None })
 }
 
-/// Places for answers in the vendor's files that name no setting. They may belong to another program, and stay as they are.
+/// Finds placeholders in the vendor's files that match no setting. They may be meant for another tool, and are left unchanged.
 pub(super) fn unknown_places(source: &ManifestSource, file: &ApplicationFile) -> Vec<String> {
     let known: Vec<&str> = file
         .spec
@@ -244,7 +244,7 @@ pub(super) fn unknown_places(source: &ManifestSource, file: &ApplicationFile) ->
         .collect();
     let mut told = Vec::new();
     for path in file.spec.texts() {
-        // What cannot be read is told when it is packed.
+        // An unreadable file is reported when it is packed.
         let Ok(text) = disk::read_text(&source.folder.join(path), DocumentKind::Material) else { continue };
         for (line, text) in text.lines().enumerate() {
             for name in named(text).into_iter().filter(|name| !known.contains(name)) {
@@ -263,7 +263,7 @@ pub(super) fn unknown_places(source: &ManifestSource, file: &ApplicationFile) ->
     told
 }
 
-/// Whether a file of this machine can be carried as this: it is read now and not after everything else was fetched.
+/// Checks that a local file is usable as this kind now, rather than after everything else was fetched.
 fn of_this_machine(path: &Path, what: &CarriedKind) -> Result<(), String> {
     let shown = path.display();
     if !path.exists() {
@@ -279,7 +279,7 @@ fn of_this_machine(path: &Path, what: &CarriedKind) -> Result<(), String> {
     fits.map_err(|error| format!("{shown} is not this chart: {}", one_line(&error)))
 }
 
-/// As Go names it; manifests may write it as `uname` does.
+/// Returns Go's name for an architecture; manifests may use the `uname` spelling.
 fn arch_of(text: &str) -> String {
     match text {
         "x86_64" => "amd64",

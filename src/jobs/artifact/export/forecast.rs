@@ -1,4 +1,4 @@
-//! `kk artifact export --dry-run`: what an export would pack and fetch, and the room that it needs, before it begins.
+//! `kk artifact export --dry-run`: what an export would pack and fetch, and the disk space it needs.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -29,22 +29,22 @@ pub struct Forecast {
     /// Components, files, charts and packages.
     pub entries: Vec<FileForecast>,
     pub images: Vec<ImageForecast>,
-    /// Blobs of all images, each once.
+    /// The number of distinct blobs across all images.
     pub blobs: usize,
-    /// All that goes into the bundle, uncompressed, as far as sizes are known.
+    /// The uncompressed size of all bundle content whose size is known.
     pub size: u64,
     pub cached: u64,
     /// To be downloaded.
     pub to_fetch: u64,
-    /// Files of this machine, which are copied.
+    /// Local files to be copied.
     pub to_copy: u64,
-    /// In the base, and so neither fetched nor packed; in none of the other sums.
+    /// Content of the base, which is neither fetched nor packed; not included in the other sums.
     pub left_out: u64,
-    /// Things whose size nobody tells before they are downloaded; they are in none of the sums.
+    /// The number of items whose size is unknown before download; not included in any sum.
     pub unknown: usize,
-    /// How large the bundle will be: exact for what is stored in it, an estimate for what is compressed.
+    /// The expected bundle size: exact for uncompressed content, estimated for compressed content.
     pub bundle_estimate: u64,
-    /// Room that is needed, where, and what is free there.
+    /// The required and free disk space per location.
     pub disk: Vec<NeededRoom>,
 }
 
@@ -53,7 +53,7 @@ pub struct Forecast {
 #[serde(rename_all = "camelCase")]
 pub struct FileForecast {
     pub path: String,
-    /// `None` where nobody tells before the download.
+    /// `None` if the size is unknown before download.
     pub size: Option<u64>,
     pub state: FetchNeed,
 }
@@ -64,7 +64,7 @@ pub struct FileForecast {
 pub enum FetchNeed {
     Cached,
     ToFetch,
-    /// It is a file of this machine.
+    /// A local file.
     ToCopy,
     /// The base has it.
     LeftOut,
@@ -76,37 +76,37 @@ pub enum FetchNeed {
 pub struct ImageForecast {
     pub reference: String,
     pub digest: Digest,
-    /// `linux/amd64`; for what runs on no platform, the media type that says what it is.
+    /// `linux/amd64`, or the media type for an artifact without a platform.
     pub platforms: Vec<String>,
-    /// Of its blobs; what images share counts for each of them.
+    /// The total size of its blobs. Shared blobs count for each image.
     pub size: u64,
     pub to_fetch: u64,
 }
 
-/// What a directory has to hold.
+/// The disk space needed in a directory.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct NeededRoom {
-    /// `cache`, `output`, or `together` where both are on one disk.
+    /// `cache`, `output`, or `together` if both are on one disk.
     pub what: String,
     pub path: PathBuf,
     pub needed: u64,
-    /// As much of it as is certain.
+    /// The minimum that is certainly needed.
     pub least: u64,
-    /// `None` where the system does not tell.
+    /// `None` if the system does not report it.
     pub free: Option<u64>,
 }
 
-/// What is certain of the bundle's size, in bytes.
+/// The lower bound of the bundle's size, in bytes.
 #[derive(Clone, Copy, Default)]
 struct LeastSize {
     bundle: u64,
-    /// Of it, what is not here yet.
+    /// The part that is not cached yet.
     new: u64,
 }
 
-/// Looks at the cache; fetches nothing. Without a cache, what is fetched is beside the output until it is packed. What has a place
-/// in the bundle takes room once.
+/// Computes the forecast from the cache, without fetching. Without a cache, downloads are stored next to the output until they are packed.
+/// Content written in place needs disk space only once.
 pub(super) fn forecast(
     prepared: &PreparedExport,
     resolution: &Resolution,
@@ -125,7 +125,7 @@ pub(super) fn forecast(
 }
 
 impl Forecast {
-    /// Counts all that goes into the bundle, and says how large that certainly is.
+    /// Counts all bundle content, and returns the lower bound of its size.
     fn count_items(
         &mut self,
         resolution: &Resolution,
@@ -146,7 +146,7 @@ impl Forecast {
                 }
                 continue;
             }
-            // A file of this machine is read again each time.
+            // A local file is read again in every export.
             let known = digest.as_ref().filter(|_| !item.is_local());
             let held = known.map(|digest| cached_size(fetcher.cache, digest)).transpose()?.flatten();
             let size = held.or(item.size());
@@ -173,7 +173,7 @@ impl Forecast {
         Ok(least)
     }
 
-    /// Adds something that is packed to the sums.
+    /// Adds a packed item to the sums.
     fn add_size(&mut self, state: FetchNeed, size: u64) {
         self.size = self.size.saturating_add(size);
         let sum = match state {
@@ -209,7 +209,7 @@ fn image_forecast(image: &Image, resolution: &Resolution, fetcher: &Fetcher<'_>)
     Ok(ImageForecast { reference: image.reference.clone(), digest: image.digest, platforms, size, to_fetch })
 }
 
-/// What the disks of the cache and of the output must hold.
+/// Returns the disk space needed for the cache and for the output.
 fn needed_rooms(
     forecast: &Forecast,
     least: LeastSize,
@@ -222,9 +222,9 @@ fn needed_rooms(
     if output.staged {
         return vec![NeededRoom { what, path, needed, least: least.new, free: free(folder) }];
     }
-    // What an interrupted run left there is replaced.
+    // The partial file of an interrupted run is replaced.
     let left = fs::metadata(output.path.with_added_extension("part")).map_or(0, |part| part.len());
-    // What it brought to its place is here.
+    // Content that it already wrote in place needs no further disk space.
     let left = left + placement.map_or(0, |placement| placement.room_taken(cache));
     let free_there = free(folder).map(|free| free.saturating_add(left));
     let bundle = NeededRoom { what, path, needed, least: least.bundle, free: free_there };
@@ -239,7 +239,7 @@ fn free(folder: &Path) -> Option<u64> {
     fs4::available_space(folder).ok()
 }
 
-/// What is on one disk takes its room together.
+/// Adds up the requirements if both are on one disk.
 fn rooms(cache: NeededRoom, bundle: NeededRoom, on_one_disk: bool) -> Vec<NeededRoom> {
     let both = on_one_disk.then(|| NeededRoom {
         what: "together".into(),
@@ -250,7 +250,7 @@ fn rooms(cache: NeededRoom, bundle: NeededRoom, on_one_disk: bool) -> Vec<Needed
     [cache, bundle].into_iter().chain(both).collect()
 }
 
-/// Says so before anything is fetched where something certainly does not fit.
+/// Fails before any download if the disk space is certainly insufficient.
 pub(super) fn refuse_full(forecast: &Forecast) -> Result<(), JobError> {
     let Some(full) = full(&forecast.disk) else { return Ok(()) };
     let (least, free) = (bytes(full.least), bytes(full.free.unwrap_or_default()));

@@ -1,4 +1,4 @@
-//! The images that are to be carried, and what of each.
+//! The images to bundle, and which platforms of each.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -9,19 +9,19 @@ use crate::manifest::{ALL, ManifestImage};
 use crate::oci::{Platform, Reference};
 use crate::preset;
 
-/// An image that is to be carried.
+/// An image to bundle.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct WantedImage {
     pub reference: Reference,
     pub selection: PlatformSelection,
-    /// Its own architectures, as short as they can be named: `amd64`, or `all`. Empty where it has those of the bundle.
+    /// The image's own architectures in their shortest form: `amd64`, or `all`. Empty if it uses the bundle's.
     pub arches: Vec<String>,
-    /// An archive on this machine that it comes from, relative to the manifest.
+    /// A local archive to read the image from, relative to the manifest.
     pub archive: Option<PathBuf>,
 }
 
-/// Every image that a manifest and its addons name, once, in the order of names. What the manifest says of the architectures of
-/// an addon's image counts.
+/// Returns every image of a manifest and its addons, deduplicated and sorted by name. For an addon's image, architectures set in the
+/// manifest take precedence.
 pub(super) fn of(source: &ManifestSource, platforms: &[Platform], mistakes: &mut Vec<String>) -> Vec<WantedImage> {
     let mut images: BTreeMap<Reference, WantedImage> = BTreeMap::new();
     for image in &source.manifest.spec.images {
@@ -41,7 +41,7 @@ pub(super) fn of(source: &ManifestSource, platforms: &[Platform], mistakes: &mut
     images.into_values().collect()
 }
 
-/// As the addons name them.
+/// Returns the image references of the addons, as written.
 pub(super) fn of_addons(source: &ManifestSource) -> impl Iterator<Item = &String> {
     source.addons.iter().flat_map(|(_, addon)| &addon.images)
 }

@@ -1,8 +1,7 @@
-//! An export that has to download most of its bundle writes each large content once: to its place in the bundle, as it arrives.
+//! In-place export: if most of a bundle must be downloaded, each large content is written once, directly to its offset in the bundle.
 //!
-//! In a `.tar` these places follow from sizes, which registries and servers tell beforehand. So the bundle is assembled once
-//! before the download, with zeros for digests that nobody knows yet. Where it turns out otherwise, the bundle is written from the
-//! cache, as every other one is.
+//! In a `.tar`, the offsets follow from the sizes, which registries and servers report in advance. So the bundle is assembled once before
+//! the download, with zeros for unknown digests. If that layout turns out wrong, the bundle is written from the cache as usual.
 
 use std::collections::{BTreeSet, HashMap};
 use std::fs;
@@ -27,22 +26,22 @@ use crate::fetch::{BundlePlace, Cache, Cached, UnfinishedBundle};
 use crate::jobs::artifact::sign::Signer;
 use crate::sbom::Depth;
 
-/// What is smaller is copied into the bundle at the end.
+/// Smaller contents are copied into the bundle at the end.
 const LEAST: u64 = 1 << 20;
 
-/// Where nobody tells the digest of a file, what a loss of power may have torn is fetched again. What is longer is synced to disk on
-/// its way, in a file of its own.
+/// The size limit for files with an unknown digest, which are fetched again if a power loss may have corrupted them. Larger ones are
+/// downloaded to their own file and synced to disk as they arrive.
 const MOST_UNTOLD: u64 = 256 << 20;
 
-/// Where contents will be in a bundle that is not written yet.
+/// The layout of a bundle that is not written yet.
 pub(super) struct Placement {
-    /// Digest of all paths and places: an interrupted export of the same layout is continued.
+    /// The digest of all paths and offsets. An interrupted export with the same layout is resumed.
     layout: Digest,
-    /// Bytes of the bundle.
+    /// The bundle size in bytes.
     size: u64,
-    /// By the path in the bundle.
+    /// Offsets by path in the bundle.
     offsets: HashMap<String, u64>,
-    /// Bytes that are downloaded to their places.
+    /// The number of bytes to download in place.
     pub to_come: u64,
 }
 
@@ -53,7 +52,7 @@ pub(super) struct PlacedBundle {
 }
 
 impl Placement {
-    /// The places of what a resolution names. `None` where they are not known, or little is gained.
+    /// Plans the layout for a resolution. `None` if it cannot be known in advance, or would save little.
     pub async fn plan(
         options: &ExportOptions,
         output: &BundleOutput,
@@ -61,7 +60,7 @@ impl Placement {
         resolution: &Resolution,
         signer: Option<&Signer>,
     ) -> Option<Self> {
-        // Packages in images are known when these are here, and sets of packages when they are made.
+        // The packages in images are known only after download, and package sets only once they are built.
         let has_packages =
             |file: &super::resolve::ResolvedFile| matches!(file.carried.what, CarriedKind::Packages { .. });
         if output.format != ArchiveFormat::Tar
@@ -78,7 +77,7 @@ impl Placement {
         let items = items(resolution);
         for item in &items {
             let told = item.expected().sha256;
-            // Any digest will do where none is known, as long as each has its own.
+            // Any unique placeholder will do for an unknown digest.
             let sha256 = told.unwrap_or_else(|| Digest::of(item.path().as_bytes()));
             let cached = prepared.cache.find(&sha256).ok()?;
             let size = cached.as_ref().map(|cached| cached.measured.size).or(item.size())?;
@@ -112,13 +111,13 @@ impl Placement {
         is_worth_it.then_some(Self { layout, size, offsets, to_come })
     }
 
-    /// Room that an interrupted export of it takes on the disk.
+    /// Returns the disk space used by an interrupted export with this layout.
     pub fn room_taken(&self, cache: &Cache) -> u64 {
         let begun = cache.unfinished(&self.layout).and_then(|bundle| fs::metadata(bundle.path()).ok());
         begun.map_or(0, |found| found.blocks().saturating_mul(512))
     }
 
-    /// Begins the file, or goes on with that of an interrupted export. `None` where the output cannot be another name of it.
+    /// Creates the file, or resumes that of an interrupted export. `None` if the output cannot be a hard link to it.
     pub fn begin(self, cache: &Cache, output: &Path) -> Option<PlacedBundle> {
         let bundle = cache.can_share_with(output).then(|| cache.begin_bundle(&self.layout, self.size))?;
         Some(PlacedBundle { bundle: bundle.ok()?, placement: self })
@@ -126,18 +125,18 @@ impl Placement {
 }
 
 impl PlacedBundle {
-    /// Where an entry of the bundle is taken in.
+    /// Returns the place in the bundle that an entry is downloaded to.
     pub fn place(&self, path: &str) -> Option<BundlePlace> {
         self.placement.offsets.get(path).map(|offset| self.bundle.at(*offset))
     }
 }
 
-/// Whether something is downloaded to its place.
+/// Whether an item is downloaded in place.
 fn is_placed(item: &FetchItem<'_>, size: u64) -> bool {
     let is_fetched_as_it_is = match item {
         FetchItem::Blob(blob) => !blob.document,
         FetchItem::Component(component) => component.wanted.local.is_none(),
-        // Charts are read where they are.
+        // Charts are read from their own cache files.
         FetchItem::File(file) => {
             matches!(file.carried.what, CarriedKind::File { .. }) && matches!(file.place, FileLocation::Url(_))
         }

@@ -1,4 +1,4 @@
-//! Ctrl-C: what has arrived is kept, what was half written is removed.
+//! Ctrl-C handling: completed downloads are kept, and partly written files are removed.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -19,7 +19,7 @@ struct InterruptState {
 }
 
 impl Interrupt {
-    /// Watches for Ctrl-C from now on. Without a signal handler the process just ends, which is as safe.
+    /// Starts watching for Ctrl-C. If no signal handler can be installed, the process simply exits, which is equally safe.
     pub fn watch() -> Self {
         let shared = Arc::new(InterruptState { set: AtomicBool::new(false), told: Notify::new() });
         let watcher = shared.clone();
@@ -36,7 +36,7 @@ impl Interrupt {
         self.shared.set.load(Ordering::Relaxed)
     }
 
-    /// Does the work, or gives up when the user interrupts it.
+    /// Runs the work, or aborts it when the user interrupts.
     pub async fn race<T>(&self, work: impl Future<Output = Result<T, JobError>>) -> Result<T, JobError> {
         let told = self.shared.told.notified();
         tokio::pin!(told);

@@ -1,5 +1,5 @@
-//! The lock beside the manifest: read and written by every export, and by `kk manifest lock` alone, so that a pipeline can review what
-//! the next export will carry.
+//! The lock file next to the manifest. Every export reads and writes it. `kk manifest lock` does only that, so that a pipeline can review
+//! what the next export will contain.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -16,7 +16,7 @@ use crate::manifest::lock::LockedImage;
 use crate::printable;
 use crate::quantity::bytes;
 
-/// What the command was asked to do.
+/// The options of `kk manifest lock`.
 #[derive(Clone, Debug)]
 pub struct LockOptions {
     pub inputs: ExportInputs,
@@ -24,12 +24,12 @@ pub struct LockOptions {
     pub check: bool,
 }
 
-/// What was found.
+/// The result of `kk manifest lock`.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct LockOutcome {
     pub path: PathBuf,
-    /// What the lock says now that it did not say before: a line for each thing.
+    /// The changes to the lock, one line each.
     pub changes: Vec<String>,
     pub components: usize,
     pub images: usize,
@@ -37,14 +37,14 @@ pub struct LockOutcome {
     pub blobs: usize,
 }
 
-/// Resolves, downloads what nothing else tells the digest of, and writes the lock or compares it.
+/// Resolves the manifest, downloads items whose digest is unknown, and writes or checks the lock.
 pub async fn run(options: &LockOptions, events: &Events) -> Result<LockOutcome, JobError> {
     let prepared = PreparedExport::of(&options.inputs, &[], None, events).await?;
     if options.check && prepared.previous.is_none() {
         let message = format!("there is no lock {} to check", prepared.lock_path.display());
         return Err(JobError::new(Kind::File, message).hint("kk manifest lock -m FILE writes it."));
     }
-    // A check asks upstream for everything; otherwise the lock holds as far as it goes.
+    // A check resolves everything upstream; otherwise existing lock entries are reused.
     let known = prepared.previous.as_ref().filter(|_| !options.check);
     let resolution = prepared.resolve(known).await?;
     let lock = prepared.lock(resolution).await?;
@@ -90,7 +90,7 @@ fn changes(before: Option<&Lock>, after: &Lock) -> Vec<String> {
     lines
 }
 
-/// What a lock says of each thing, by a name for people.
+/// Returns a lock's entries by display name.
 fn named(lock: &Lock) -> BTreeMap<String, String> {
     let mut named = BTreeMap::new();
     for one in &lock.components {
@@ -120,7 +120,7 @@ fn named(lock: &Lock) -> BTreeMap<String, String> {
     named
 }
 
-/// The lock beside the manifest, where there is one.
+/// Reads the lock next to the manifest, if it exists.
 pub(super) fn read_lock(path: &Path) -> Result<Option<Lock>, JobError> {
     let unreadable = |error: io::Error| {
         JobError::new(Kind::File, format!("the lock {} cannot be read", path.display())).because(error)
@@ -136,8 +136,7 @@ pub(super) fn read_lock(path: &Path) -> Result<Option<Lock>, JobError> {
     })
 }
 
-/// Writes the lock beside the manifest if it says something new. It is in the bundle too, so that a directory which
-/// cannot be written to is no reason to fail.
+/// Writes the lock next to the manifest if it changed. A read-only directory is not an error, because the lock is also in the bundle.
 pub(super) fn write_lock(path: &Path, previous: Option<&Lock>, lock: &Lock, events: &Events) -> Result<(), JobError> {
     if previous == Some(lock) {
         return Ok(());

@@ -1,4 +1,4 @@
-//! What an export is made from, as its user wrote it: a manifest, or an Application, which becomes one.
+//! The input of an export: a manifest, or an Application, which is converted to one.
 
 use std::path::{Path, PathBuf};
 
@@ -13,18 +13,18 @@ use crate::yaml::{self, LoadError};
 /// A manifest and where it was read.
 pub(super) struct ManifestSource {
     pub manifest: ManifestFile,
-    /// As written.
+    /// The original text.
     pub text: String,
     /// Paths in the manifest are relative to this.
     pub folder: PathBuf,
-    /// The addons that it names, and those that they need.
+    /// The addons that the manifest lists, and their dependencies.
     pub addons: Vec<(String, Preset)>,
     /// The application that the manifest was made from.
     pub application: Option<ApplicationFile>,
 }
 
 impl ManifestSource {
-    /// Reads a manifest file; all its errors come at once.
+    /// Reads a manifest file and reports all its errors together.
     pub fn read(path: &Path) -> Result<Self, JobError> {
         let text = disk::read_text(path, DocumentKind::Manifest).map_err(|error| {
             JobError::new(Kind::File, format!("the manifest {} cannot be read", path.display())).because(error)
@@ -38,7 +38,7 @@ impl ManifestSource {
                 .hint(format!("kk create application --from {path} converts it into an Application")));
         }
         let application = match document.kind() {
-            // Also where it is misspelt: the error says what it must be.
+            // Also match a misspelled kind, so that the error gives the correct spelling.
             Some(kind) if kind.to_ascii_lowercase().starts_with("ap") => {
                 Some(application::read_for_export(&document).map_err(faulty)?)
             }

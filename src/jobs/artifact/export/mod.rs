@@ -63,36 +63,36 @@ pub use prepare::ExportInputs;
 use prepare::PreparedExport;
 use progress::ExportProgress;
 
-/// What the command was asked to do.
+/// The options of `kk artifact export`.
 #[derive(Clone, Debug)]
 pub struct ExportOptions {
     pub inputs: ExportInputs,
     pub output: PathBuf,
     /// Replace an output that exists.
     pub overwrite: bool,
-    /// What the receiving site has: a bundle or its parts, an inventory, or a receipt. Only what that lacks is carried.
+    /// What the receiving site already has: a bundle or its parts, an inventory, or a receipt. Only the difference is exported.
     pub base: Vec<PathBuf>,
     /// The bundle must suffice for this cluster file.
     pub cluster_file: Option<PathBuf>,
     /// Do not render the charts of an Application.
     pub skip_chart_check: bool,
-    /// Keep nothing but the bundle, and take no more room than it.
+    /// Keep only the bundle, and use no more disk space than it needs.
     pub no_cache: bool,
-    /// Wait until the bundle is on its medium.
+    /// Sync the bundle to its medium before returning.
     pub sync: bool,
     /// The key that signs the bundle.
     pub signing: Option<Signing>,
-    /// How much the carried bill of materials tells; none is carried where this is `None`.
+    /// The level of detail of the bill of materials; `None` omits it.
     pub sbom: Option<Depth>,
-    /// The directory with the records of `kk sites`, which keeps the release; `None`: the manifest's, if it has records.
+    /// The `kk sites` records directory that stores the release. Defaults to the manifest's directory, if that has records.
     pub records: Option<PathBuf>,
 }
 
-/// What a manifest is about, before anything is resolved.
+/// The name and version of a manifest, known before anything is resolved.
 pub struct ExportSubject {
     pub name: String,
     pub application: Option<String>,
-    /// Of the application, or of Kubernetes; empty where the manifest names neither.
+    /// The application or Kubernetes version; empty if the manifest has neither.
     pub version: String,
 }
 
@@ -119,25 +119,25 @@ impl ExportSubject {
 #[serde(rename_all = "camelCase")]
 pub struct ExportSummary {
     pub path: PathBuf,
-    /// Bytes of the file.
+    /// The file size in bytes.
     pub size: u64,
-    /// Digest of the inventory, and so of the whole bundle.
+    /// The digest of the inventory, which covers the whole bundle.
     pub digest: Digest,
     pub components: usize,
     pub images: usize,
     pub blobs: usize,
-    /// Bytes that came over the network this time.
+    /// The bytes downloaded in this run.
     pub fetched: u64,
     pub seconds: f64,
-    /// The directory of the release among the records of `kk sites`, where there are records.
+    /// The release's directory in the `kk sites` records, if there are records.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub release: Option<PathBuf>,
-    /// Digest of the inventory, made whole, by which receipts name the release.
+    /// The digest of the complete inventory, by which receipts identify the release.
     #[serde(skip)]
     pub whole: Option<Digest>,
 }
 
-/// The steps that every run goes through; an interrupted run is continued by the next one, from the cache.
+/// Runs an export. The next run resumes an interrupted one from the cache.
 pub async fn run(options: &ExportOptions, events: &Events) -> Result<ExportSummary, JobError> {
     let started = Instant::now();
     let output = prepare::find_output(options)?;
@@ -200,15 +200,15 @@ pub async fn run(options: &ExportOptions, events: &Events) -> Result<ExportSumma
     })
 }
 
-/// A bundle that is written.
+/// A bundle that has been written.
 struct MadeBundle {
     assembled: Assembled,
     written: WrittenBundle,
-    /// For the records, where there are some.
+    /// The package list for the records, if there are records.
     packages: Option<records::Packages>,
 }
 
-/// What [`run`] would do, without fetching anything but what references mean.
+/// Returns what [`run`] would do. Resolves references but downloads no content.
 pub async fn dry_run(options: &ExportOptions, events: &Events) -> Result<Forecast, JobError> {
     let output = prepare::find_output(options)?;
     prepare::refuse_cluster_file(options)?;
@@ -223,7 +223,7 @@ pub async fn dry_run(options: &ExportOptions, events: &Events) -> Result<Forecas
     Ok(forecast)
 }
 
-/// Adds what the bundle has beyond what was fetched, but for its SBOM.
+/// Adds the bundle's generated content, except its SBOM.
 fn add_own_content(assembled: &mut Assembled, prepared: &PreparedExport, lock: &Lock) -> Result<(), JobError> {
     signatures::add_lists(assembled, lock)?;
     own_program::add_image(assembled, &prepared.wanted)?;
@@ -232,7 +232,7 @@ fn add_own_content(assembled: &mut Assembled, prepared: &PreparedExport, lock: &
     Ok(())
 }
 
-/// Makes the bundle from what was fetched: assembles, checks, adds what is `kk`'s own, signs and writes.
+/// Builds the bundle from the downloads: assembles, checks, adds `kk`'s own content, signs and writes.
 struct BundleMaker<'a> {
     options: &'a ExportOptions,
     output: &'a BundleOutput,
@@ -262,7 +262,7 @@ impl BundleMaker<'_> {
         let mut assembled = phase("write-sbom", "Write the SBOM", events, adding).await?;
         let mut packages = None;
         if let Some(records) = records {
-            // Layers that were read for the carried SBOM are not read again.
+            // Layers already read for the bundled SBOM are not read again.
             let moving = if options.sbom == Some(Depth::Packages) { &event::silent() } else { events };
             let reading = records::packages(records, assembled, interrupt, moving);
             let (back, found) = phase("read-packages", "Read the packages of images", events, reading).await?;

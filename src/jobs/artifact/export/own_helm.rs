@@ -1,4 +1,5 @@
-//! Helm for the machine of the export, where the bundle is for others: without it, charts are not rendered, and their images are guessed.
+//! Helm for the exporting machine, if the bundle targets other architectures. Without it, charts cannot be rendered and their images are
+//! guessed.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +14,7 @@ use crate::host::local::own_arch;
 use crate::jobs::addon::chart_images::Programs;
 use crate::manifest::lock::ChecksumSource;
 
-/// Fetches the helm that the bundle has for other architectures for this one. `None` where the bundle has this machine's, or none at all.
+/// Fetches the bundle's helm version for this machine's architecture. `None` if the bundle already has it, or has no helm.
 pub(super) async fn fetch(
     prepared: &PreparedExport,
     inputs: &ExportInputs,
@@ -25,7 +26,7 @@ pub(super) async fn fetch(
         return Ok(None);
     };
     let catalog = prepare::read_catalog(inputs)?;
-    // An architecture for which there is no helm at all: its charts are guessed, with a warning.
+    // There is no helm for this architecture, so chart images are guessed, with a warning.
     let Ok(location) = catalog.locate("helm", version, arch) else { return Ok(None) };
     let helm = WantedComponent {
         name: "helm".into(),
@@ -35,7 +36,7 @@ pub(super) async fn fetch(
         local: None,
     };
     let resolution = prepared.resolve_all(&WantedContent::only(helm), prepared.previous.as_ref()).await?;
-    // The progress of the export does not count it.
+    // This download is not part of the export's progress.
     let silent = silent();
     let lock = prepared.interrupt.race(prepared.fetcher(&silent).fetch(resolution)).await?.lock;
     let Some(locked) = lock.components.first() else { return Ok(None) };

@@ -1,5 +1,4 @@
-//! `kk` itself in a bundle: as a program, since who installs from it inside needs that too; and as an image, for what it does in a
-//! cluster.
+//! `kk` itself in a bundle: as a binary, for installing inside the air gap, and as an image, for its tasks in a cluster.
 
 use std::collections::BTreeMap;
 use std::io::{self, Read};
@@ -19,14 +18,14 @@ use crate::fetch::Cached;
 use crate::host::local::own_arch;
 use crate::oci::{Image, ImagePlatform};
 
-/// Its name among the components.
+/// The component name.
 pub(super) const NAME: &str = "kk";
 
-/// The version of the program that runs, with its `v`.
+/// The version of the running binary, with the `v` prefix.
 const OWN_VERSION: &str = concat!("v", env!("CARGO_PKG_VERSION"));
 
-/// One executable for each architecture: the one that the user named; else the very one that runs, where version and
-/// architecture are its own; else what the catalog knows.
+/// Selects one executable per architecture: the one given by the user, else the running one if version and architecture match, else the one
+/// from the catalog.
 pub(super) fn components(
     version: &str,
     arches: &[String],
@@ -45,7 +44,7 @@ pub(super) fn components(
             mistakes.push(format!("kk {version} for {arch}: {} cannot be packed: {error}", path.display()));
         }
         let location = match &local {
-            // Where it lay is nobody's business: from any machine, the same bytes make the same lock.
+            // Omit the local path, so that the same bytes produce the same lock on any machine.
             Some(_) => Location {
                 version: version.to_owned(),
                 url: NAME.to_owned(),
@@ -76,7 +75,7 @@ const MANIFEST: &str = "application/vnd.oci.image.manifest.v1+json";
 const CONFIG: &str = "application/vnd.oci.image.config.v1+json";
 const LAYER: &str = "application/vnd.oci.image.layer.v1.tar";
 
-/// Makes the image of the programs that the bundle carries. The same programs make the same image.
+/// Builds the image from the bundle's `kk` binaries, reproducibly.
 pub(super) fn add_image(assembled: &mut Assembled, wanted: &WantedContent) -> Result<(), JobError> {
     if wanted.own_images.is_empty() {
         return Ok(());
@@ -110,8 +109,7 @@ pub(super) fn add_image(assembled: &mut Assembled, wanted: &WantedContent) -> Re
     Ok(())
 }
 
-/// The program as the inventory has it, and its bytes. Of a bundle that carries what a site lacks they may be here alone as the file that
-/// was named.
+/// Returns the binary's inventory entry and its bytes. For a delta bundle, they may be available only from the file given by the user.
 fn program(
     assembled: &Assembled,
     wanted: &WantedContent,
@@ -130,7 +128,7 @@ fn program(
     Ok((entry, content.map_err(|error| lacking().because(error))?))
 }
 
-/// An archive with the program alone, written into the cache: in memory it would be the largest thing of an export.
+/// Writes a layer with only the binary into the cache. In memory, it would be the largest allocation of an export.
 fn layer(assembled: &Assembled, (entry, program): (Entry, Box<dyn Read + Send>)) -> Result<Cached, JobError> {
     let unmade = |error| JobError::internal("the image of kk cannot be made", error);
     let mut header = Header::new_ustar();
@@ -138,13 +136,13 @@ fn layer(assembled: &Assembled, (entry, program): (Entry, Box<dyn Read + Send>))
     header.set_mode(0o755);
     header.set_path("kk").map_err(unmade)?;
     header.set_cksum();
-    // Whole blocks, and two empty ones at the end (POSIX, "ustar Interchange Format").
+    // Pad to whole blocks, and end with two empty ones (POSIX, "ustar Interchange Format").
     let rest = io::repeat(0).take(entry.size.next_multiple_of(512) - entry.size + 1024);
     let mut archive = header.as_bytes().chain(program.take(entry.size)).chain(rest);
     assembled.keep(&entry.sha256.hex(), &mut archive)?.map_err(unmade)
 }
 
-/// Adds a document, and gives its descriptor.
+/// Adds a document and returns its descriptor.
 pub(super) fn document(assembled: &mut Assembled, document: &Value, media_type: &str) -> Result<Value, JobError> {
     assembled.add_blob(document.to_string().as_bytes(), media_type)
 }

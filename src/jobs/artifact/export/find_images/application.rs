@@ -1,4 +1,5 @@
-//! The images of an Application's charts: each is rendered with the vendor's values, for every answer that may change the result.
+//! Finds the images of an Application's charts by rendering each with the vendor's values, for every setting value that may change the
+//! result.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -13,7 +14,7 @@ use crate::disk::{self, DocumentKind};
 use crate::error::{JobError, Kind};
 use crate::jobs::addon::chart_images::{Rendered, Renderer};
 
-/// Adds what the charts name to the renderer's findings. `directory` is that of the Application.
+/// Adds the images of the charts to the renderer's findings. `directory` is the Application's directory.
 pub(super) async fn search(
     renderer: &mut Renderer<'_>,
     file: &ApplicationFile,
@@ -33,7 +34,7 @@ pub(super) async fn search(
     if let Some((name, port)) = check.and_then(|check| Some((check.service.clone(), u64::from(check.port?))))
         && !services.contains(&(name.clone(), port))
     {
-        // An operator may create it.
+        // A Kubernetes operator may create it.
         renderer
             .found
             .warnings
@@ -42,7 +43,7 @@ pub(super) async fn search(
     Ok(())
 }
 
-/// Returns whether it was rendered. `services` gets the name and the ports of each Service.
+/// Returns whether the chart was rendered. Adds the name and ports of each Service to `services`.
 async fn one_chart(
     renderer: &mut Renderer<'_>,
     file: &ApplicationFile,
@@ -83,7 +84,7 @@ async fn one_chart(
         }
     }
     for (because, reason) in refusals {
-        // A chart may refuse some answers on purpose, and must work with at least one.
+        // A chart may reject some setting values on purpose, but must work with at least one.
         if rendered {
             renderer.found.warnings.insert(format!("A site cannot install {because}: {reason}"));
         } else if invented.is_empty() {
@@ -109,14 +110,14 @@ fn add(
         found.fault(format!("an image depends on the value of {}, which has no choices", invented.join(", ")), because);
     }
     images.retain(|one| !one.image.to_string().contains(PLACEHOLDER));
-    // The first answers that name an image explain it.
+    // Attribute each image to the first setting values that produce it.
     images.retain(|one| !found.named.iter().any(|(_, known)| known.contains(one)));
     found.add(because, images);
     found.warnings.extend(warnings);
     faults.into_iter().for_each(|fault| found.fault(fault, because));
 }
 
-/// `withCache=true, size=large`
+/// Formats the values that differ: `withCache=true, size=large`.
 fn differences(usual: &PlainAnswers, variant: &PlainAnswers) -> String {
     let differing = variant.iter().filter(|(name, answer)| usual.get(*name) != Some(answer));
     differing.map(|(name, answer)| format!("{name}={answer}")).collect::<Vec<_>>().join(", ")

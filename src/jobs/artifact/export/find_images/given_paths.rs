@@ -1,4 +1,4 @@
-//! Charts and objects that the user names by their paths.
+//! Charts and objects that the user specifies by path.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -10,18 +10,18 @@ use crate::cluster::validate::API_VERSION;
 use crate::disk::{self, DocumentKind};
 use crate::error::{JobError, Kind};
 
-/// Directories in directories, at most.
+/// The maximum directory depth.
 const DEEPEST: usize = 32;
-/// Files of one directory and of those in it, at most: whoever names a home directory means another one.
+/// The maximum number of files in a directory tree. Anything larger, such as a home directory, is probably a mistake.
 const MOST: usize = 10_000;
 
 /// A chart on this machine.
 pub(super) struct LocalChart {
-    /// Its path, as the user knows it.
+    /// The path as the user gave it.
     pub path: String,
     /// As in its Chart.yaml.
     pub name: String,
-    /// As `helm package` makes it.
+    /// The chart archive, as produced by `helm package`.
     pub bytes: Vec<u8>,
 }
 
@@ -31,13 +31,13 @@ pub(super) struct ObjectsFile {
     pub text: String,
 }
 
-/// A list of images, as vendors publish them beside their manifests.
+/// A list of images, as vendors publish alongside their manifests.
 pub(super) struct ImageListFile {
     pub path: String,
     pub images: BTreeSet<NamedImage>,
 }
 
-/// What the paths lead to.
+/// The contents found at the given paths.
 #[derive(Default)]
 pub(super) struct GivenPaths {
     pub charts: Vec<LocalChart>,
@@ -48,10 +48,8 @@ pub(super) struct GivenPaths {
 }
 
 impl GivenPaths {
-    /// Reads what these paths name: a chart, a file of objects, a directory with either, or `-` for standard input.
-    ///
-    /// # Errors
-    /// A path leads nowhere, or to something else.
+    /// Reads these paths: each a chart, a file of objects, a directory with either, or `-` for standard input. Fails if a path does not
+    /// exist or is something else.
     pub fn read(paths: &[PathBuf]) -> Result<Self, JobError> {
         let mut given = Self::default();
         for path in paths {
@@ -111,7 +109,7 @@ impl GivenPaths {
         Ok(())
     }
 
-    /// A directory that is a chart, or all that is in it and below, by name. What begins with a dot is passed over.
+    /// Reads a chart directory, or else all entries recursively in name order, skipping hidden ones.
     fn folder(&mut self, path: &Path, depth: usize) -> Result<(), JobError> {
         if path.join("Chart.yaml").exists() {
             let packed = folder::pack(path).map_err(|error| unreadable(path).because(error))?;
@@ -130,7 +128,7 @@ impl GivenPaths {
             if path.file_name().is_none_or(|name| name.as_encoded_bytes().starts_with(b".")) {
                 continue;
             }
-            // A link to a directory may lead back to this one.
+            // A symlink to a directory may form a loop.
             if path.is_dir() && !path.is_symlink() && depth < DEEPEST {
                 self.folder(&path, depth + 1)?;
             } else if path.extension().is_some_and(|end| ["yaml", "yml", "json", "tgz"].iter().any(|one| end == *one)) {

@@ -1,4 +1,4 @@
-//! `kk manifest find-images`: the images that charts and objects ask for, and a manifest that names them.
+//! `kk manifest find-images`: finds the images that charts and objects use, and can add them to a manifest.
 
 mod application;
 mod given_paths;
@@ -29,25 +29,25 @@ pub use outcome::{FindImagesOutcome, FoundImage, ImageListing, Namer};
 pub use published::MissingChart;
 use rendering::RenderingSetup;
 
-/// Downloads at once.
+/// The number of parallel downloads.
 const CONCURRENCY: usize = 8;
 
-/// What the command was asked to do.
+/// The options of `kk manifest find-images`.
 #[derive(Clone, Debug, Default)]
 pub struct FindImagesOptions {
     /// Charts, files of objects, directories with them, and `-` for standard input.
     pub paths: Vec<PathBuf>,
-    /// Its charts and addons are searched.
+    /// A manifest whose charts and addons are searched.
     pub manifest: Option<PathBuf>,
-    /// Its addons are searched, with their values.
+    /// A cluster file whose addons are searched, with their values.
     pub cluster_file: Option<PathBuf>,
-    /// Add to the manifest what it lacks.
+    /// Add the missing entries to the manifest.
     pub write: bool,
-    /// Texts of mirror rules.
+    /// The unparsed mirror rules.
     pub mirrors: Vec<String>,
 }
 
-/// Fetches the charts that are not here, renders all, and lists what they ask for.
+/// Fetches missing charts, renders all of them, and lists their images.
 pub async fn run(options: &FindImagesOptions, events: &Events) -> Result<FindImagesOutcome, JobError> {
     let source = options.manifest.as_deref().map(ManifestSource::read).transpose()?;
     let mut cluster = options.cluster_file.as_deref().map(files::cluster).transpose()?;
@@ -88,7 +88,7 @@ pub async fn run(options: &FindImagesOptions, events: &Events) -> Result<FindIma
     Ok(outcome)
 }
 
-/// What the charts of an Application ask for, for an export.
+/// Returns the images of an Application's charts, for an export.
 pub(super) async fn of_application(
     source: &ManifestSource,
     inputs: &ExportInputs,
@@ -102,7 +102,7 @@ pub(super) async fn of_application(
     Ok(FindImagesOutcome::of(found, Some(source), &catalog))
 }
 
-/// Renders with the helm that a bundle would carry, from a cache as an export fills it.
+/// Renders with the helm that a bundle would contain, using the export cache.
 async fn render(
     part: RenderingSetup,
     manifest: Option<&ManifestSource>,
@@ -145,7 +145,7 @@ async fn render(
     Ok(renderer.found)
 }
 
-/// Adds to the manifest what it lacks, but for guesses.
+/// Adds the missing entries to the manifest, except for guesses.
 fn write(path: &Path, source: &ManifestSource, outcome: &mut FindImagesOutcome) -> Result<(), JobError> {
     let charts: Vec<EntryGroup> = outcome.charts.iter().map(MissingChart::group).collect();
     let mut text = source.text.clone();
@@ -164,7 +164,7 @@ fn write(path: &Path, source: &ManifestSource, outcome: &mut FindImagesOutcome) 
     if text == source.text {
         return Ok(());
     }
-    // A manifest may hold passwords of registries.
+    // A manifest may contain registry passwords.
     let mode = path.metadata().map_or(0o600, |found| found.permissions().mode());
     let access = if mode & 0o077 == 0 { FileAccess::Private } else { FileAccess::Readable };
     files::write_whole(path, text.as_bytes(), access)?;

@@ -1,4 +1,4 @@
-//! What was found, image by image, and whether a manifest has it. Pure.
+//! The images that were found, and whether a manifest lists each. No I/O.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,60 +14,59 @@ use crate::manifest::insert::EntryGroup;
 use crate::oci::Reference;
 use crate::preset;
 
-/// The images that charts and objects ask for.
+/// The images that charts and objects use.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct FindImagesOutcome {
-    /// What is asked for.
+    /// Images that are certainly used.
     pub images: Vec<FoundImage>,
-    /// What only looks as if it were.
+    /// Values that only look like images.
     pub guesses: Vec<FoundImage>,
-    /// Charts that addons of the cluster file have from a repository, and the manifest lacks.
+    /// Repository charts that the cluster file's addons use and the manifest lacks.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub charts: Vec<MissingChart>,
-    /// What could not be read, so that images may be missing here: a line for each.
+    /// Inputs that could not be read, one line each. Their images may be missing from the result.
     pub unread: Vec<String>,
-    /// A chart of the cluster file is nowhere.
+    /// A chart of the cluster file was not found.
     #[serde(skip)]
     pub lacks_charts: bool,
 }
 
-/// An image.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct FoundImage {
     pub image: Reference,
-    /// It has no digest, and no tag or the tag `latest`: what it is may change at any time.
+    /// The image has no digest, and no tag or the tag `latest`, so its content may change at any time.
     pub unpinned: bool,
-    /// `None` where no manifest was named.
+    /// `None` if no manifest was given.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub manifest: Option<ImageListing>,
     pub named_by: Vec<Namer>,
 }
 
-/// What a manifest says of an image.
+/// Whether a manifest lists an image.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum ImageListing {
-    /// A bundle of it will have the image.
+    /// A bundle built from the manifest will contain the image.
     Listed,
     Missing,
-    /// It was missing, and is listed now.
+    /// The image was missing and has been added.
     Added,
 }
 
-/// What asks for an image.
+/// A place that references an image.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Namer {
     /// `addon web`, `chart web 1.2.3`, or the path of a file.
     pub source: String,
-    /// The object, and the field where it is not a container's: `Deployment shop/web, --helper-image`.
+    /// The object, plus the field unless it is a container's image: `Deployment shop/web, --helper-image`.
     pub place: String,
 }
 
 impl FindImagesOutcome {
-    /// Sorts what was found by image, and compares it with the manifest.
+    /// Groups the findings by image, and compares them with the manifest.
     pub(super) fn of(found: NamedImages, manifest: Option<&ManifestSource>, catalog: &Catalog) -> Self {
         let (mut certain, mut possible) = (ByImage::new(), ByImage::new());
         for (source, images) in found.named {
@@ -90,7 +89,7 @@ impl FindImagesOutcome {
         }
     }
 
-    /// An error where something could not be read.
+    /// Fails if any input could not be read.
     pub fn verdict(&self) -> Result<(), JobError> {
         let things = match self.unread.len() {
             0 => return Ok(()),
@@ -103,7 +102,7 @@ impl FindImagesOutcome {
         Err(if self.lacks_charts { error.hint(hint) } else { error })
     }
 
-    /// What the manifest lacks, under what asks for it first.
+    /// Returns the images that the manifest lacks, grouped by the first source that uses them.
     pub(super) fn missing(&self) -> Vec<EntryGroup> {
         let mut groups: Vec<EntryGroup> = Vec::new();
         for one in self.images.iter().filter(|one| one.manifest == Some(ImageListing::Missing)) {
@@ -117,7 +116,7 @@ impl FindImagesOutcome {
         groups
     }
 
-    /// What was missing is in the manifest now.
+    /// Marks the missing entries as added to the manifest.
     pub(super) fn added(&mut self) {
         for one in self.images.iter_mut().filter(|one| one.manifest == Some(ImageListing::Missing)) {
             one.manifest = Some(ImageListing::Added);
@@ -132,7 +131,7 @@ impl FoundImage {
     fn of(image: Reference, named_by: BTreeSet<Namer>, listed: Option<&[Reference]>) -> Self {
         let unpinned = image.digest().is_none() && image.tag().is_none_or(|tag| tag == "latest");
         let state = |listed: &[Reference]| match listed.iter().any(|known| answers(known, &image)) {
-            // kk makes this one itself.
+            // kk builds this image itself.
             false if !preset::is_own_image(&image.to_string()) => ImageListing::Missing,
             _ => ImageListing::Listed,
         };
@@ -140,7 +139,7 @@ impl FoundImage {
     }
 }
 
-/// Whether a listed image is what nodes get that ask for another one: by digest where they name one, else by tag.
+/// Whether a listed image satisfies a requested one: by digest if the request has one, otherwise by tag.
 fn answers(listed: &Reference, asked: &Reference) -> bool {
     let same_name = (listed.host(), listed.repository()) == (asked.host(), asked.repository());
     let same = match asked.digest() {
@@ -150,7 +149,7 @@ fn answers(listed: &Reference, asked: &Reference) -> bool {
     same_name && same
 }
 
-/// The images that a bundle of this manifest has: its own, by all their names, and those of its addons.
+/// Returns the images in a bundle built from this manifest: its own, under all their names, and those of its addons.
 fn listed(source: &ManifestSource, catalog: &Catalog) -> Vec<Reference> {
     let own = source.manifest.spec.images.iter().map(|image| image.reference());
     let all = own.chain(source.addons.iter().flat_map(|(_, addon)| &addon.images).map(String::as_str));

@@ -1,4 +1,4 @@
-//! Charts that addons of a cluster file have from a repository, and that a manifest does not name yet.
+//! Repository charts that a cluster file's addons use, and that a manifest does not list yet.
 
 use serde::Serialize;
 use serde_json::json;
@@ -22,14 +22,14 @@ pub struct MissingChart {
     pub repo: String,
     /// The addon that needs it.
     pub addon: String,
-    /// It is in the manifest now.
+    /// The chart has been added to the manifest.
     pub added: bool,
 }
 
 impl MissingChart {
-    /// As an entry of `spec.charts`.
+    /// Formats the chart as an entry of `spec.charts`.
     pub fn entry(&self) -> String {
-        // 1.0 would be a number.
+        // YAML would parse 1.0 as a number.
         let version = match self.version.matches('.').count() {
             2.. => self.version.clone(),
             _ => json!(self.version).to_string(),
@@ -42,7 +42,7 @@ impl MissingChart {
     }
 }
 
-/// Gives those charts that have no version the newest of their repository, and lists all that the manifest lacks.
+/// Sets charts without a version to the newest in their repository, and returns all that the manifest lacks.
 pub(super) async fn settle(
     cluster: &mut Cluster,
     manifest: &ManifestSource,
@@ -59,7 +59,7 @@ pub(super) async fn settle(
         .addons
         .iter()
         .map(|addon| match &addon.sources.chart {
-            // That of the site's registry is inside the gap.
+            // Charts in the site's registry are already inside the air gap.
             Some(chart) => {
                 !chart.repo.is_empty() && chart.path.is_empty() && !cluster.has_in_registry(chart) && !is_listed(chart)
             }

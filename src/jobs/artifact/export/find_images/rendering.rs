@@ -1,4 +1,4 @@
-//! What has to be fetched to render the charts of a manifest and of a cluster file: the charts, what addons consist of, and helm.
+//! The inputs needed to render the charts of a manifest and a cluster file: the charts, the addons' files, and helm.
 
 use std::path::{Path, PathBuf};
 
@@ -12,14 +12,14 @@ use crate::manifest::{Components, ManifestChart, ManifestComponent, ManifestFile
 use crate::preset::{self, Preset};
 use crate::version;
 
-/// A manifest of what is needed to render charts on this machine, and a cluster on which all of them are installed.
+/// A manifest with everything needed to render charts on this machine, and a cluster that installs all of them.
 pub(super) struct RenderingSetup {
     pub source: ManifestSource,
     pub cluster: Cluster,
 }
 
 impl RenderingSetup {
-    /// Of what there is of both files. Without a cluster file, charts have their default values.
+    /// Builds the setup from whichever of the two files is given. Without a cluster file, charts use their default values.
     pub fn of(manifest: Option<&ManifestSource>, cluster: Option<Cluster>, catalog: &Catalog) -> Self {
         let mut cluster = cluster.unwrap_or_else(blank);
         let own = manifest.map(|source| &source.manifest.spec);
@@ -46,7 +46,7 @@ impl RenderingSetup {
             registry: own.map(|spec| spec.registry.clone()).unwrap_or_default(),
             ..ManifestSpec::default()
         };
-        // Of all files only those that addons apply.
+        // Keep only the files that addons apply.
         let applied: Vec<&String> = cluster
             .spec
             .addons
@@ -72,7 +72,7 @@ impl RenderingSetup {
         Self { source, cluster }
     }
 
-    /// Whether there is any chart or file to look into.
+    /// Whether there is no chart or file to search.
     pub fn is_empty(&self) -> bool {
         self.cluster.spec.addons.is_empty()
             && self.source.manifest.spec.charts.is_empty()
@@ -80,15 +80,15 @@ impl RenderingSetup {
     }
 }
 
-/// A cluster file that names nothing.
+/// Returns an empty cluster file.
 fn blank() -> Cluster {
     let (api_version, kind) = (API_VERSION.into(), "Cluster".into());
     let file = ClusterFile { api_version, kind, metadata: Metadata::default(), spec: ClusterSpec::default() };
     cluster::resolve(file, Path::new(""))
 }
 
-/// Those of the manifest, as a bundle has no others; without a manifest, those that the cluster file names. Neither images nor
-/// programs of them are needed.
+/// Returns the manifest's addons, since a bundle has no others, or without a manifest those of the cluster file. Their images and binaries
+/// are not needed.
 fn addons(manifest: Option<&ManifestSource>, cluster: &Cluster) -> Vec<(String, Preset)> {
     let mut addons = match manifest {
         Some(source) => source.addons.clone(),
@@ -100,7 +100,7 @@ fn addons(manifest: Option<&ManifestSource>, cluster: &Cluster) -> Vec<(String, 
                 .iter()
                 .filter(|addon| addon.sources.chart.is_none() && addon.sources.yaml.is_none());
             let names = implied.iter().map(|one| one.name()).chain(own.map(|addon| addon.name.as_str()));
-            // What is no addon of kk's is reported as a chart that is nowhere.
+            // An addon that kk does not know is reported as a missing chart.
             preset::with_needs(names.filter(|name| preset::text(name).is_ok())).unwrap_or_default()
         }
     };
@@ -111,13 +111,13 @@ fn addons(manifest: Option<&ManifestSource>, cluster: &Cluster) -> Vec<(String, 
     addons
 }
 
-/// Those of the manifest, and those that addons of the cluster file have from a repository.
+/// Returns the manifest's charts, and the repository charts of the cluster file's addons.
 fn charts(own: Option<&ManifestSpec>, cluster: &Cluster) -> Vec<ManifestChart> {
     let mut charts = own.map(|spec| spec.charts.clone()).unwrap_or_default();
     for chart in cluster.spec.addons.iter().filter_map(|addon| addon.sources.chart.as_ref()) {
         let is_published = chart.path.is_empty() && !chart.repo.is_empty() && !chart.version.is_empty();
         let known = charts.iter().any(|known| known.name == chart.name && known.version == chart.version);
-        // That of the site is inside the gap.
+        // Charts in the site's registry are already inside the air gap.
         if is_published && !known && !cluster.has_in_registry(chart) {
             let (name, version, repo) = (chart.name.clone(), chart.version.clone(), chart.repo.clone());
             charts.push(ManifestChart { name, version, repo, ..ManifestChart::default() });
@@ -126,7 +126,7 @@ fn charts(own: Option<&ManifestSpec>, cluster: &Cluster) -> Vec<ManifestChart> {
     charts
 }
 
-/// The release of Kubernetes that charts are told of.
+/// Returns the Kubernetes version to render charts for.
 fn newest(own: Option<&ManifestSpec>, needed: &str, catalog: &Catalog) -> String {
     let named = own.into_iter().flat_map(|spec| &spec.kubernetes_distributions).map(|one| one.version.as_str());
     let newest = named.reduce(|best, one| if version::is_before(best, one) { one } else { best });
@@ -134,7 +134,7 @@ fn newest(own: Option<&ManifestSpec>, needed: &str, catalog: &Catalog) -> String
     newest.or_else(fitting).or_else(|| catalog.releases().last().copied()).unwrap_or_default().to_owned()
 }
 
-/// The version of helm that the bundle will carry, or one that goes with the cluster.
+/// Returns the helm version that the bundle will contain, or one that matches the cluster.
 fn helm(own: Option<&ManifestSpec>, cluster: &Cluster, catalog: &Catalog) -> String {
     let named = own.map(|spec| spec.components.helm.version.clone()).filter(|version| !version.is_empty());
     let fitting = || catalog.defaults(&cluster.spec.kubernetes.version)?.versions.get("helm").cloned();
