@@ -1,4 +1,4 @@
-//! `kk cache …`: what exports keep for the next one.
+//! `kk cache …`: the downloads that exports keep for reuse.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -15,19 +15,19 @@ use crate::event::Events;
 use crate::fetch::{Cache, CacheLimits, CacheListing, FetchError, exports};
 use crate::quantity::bytes;
 
-/// What the cache holds, for people and programs.
+/// The contents of the cache, for display and for JSON output.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Listing {
     pub path: PathBuf,
     /// Bytes of all files and unfinished downloads.
     pub size: u64,
-    /// Those used last first.
+    /// Most recently used first.
     pub files: Vec<CachedFile>,
-    /// Downloads that an export will continue, and their bytes.
+    /// The number of partial downloads that an export will resume.
     pub unfinished: usize,
     pub unfinished_size: u64,
-    /// Digests of the bundles that were exported; later ones can be made as deltas to them.
+    /// The digests of exported bundles, which can serve as bases for later deltas.
     pub exports: Vec<Digest>,
 }
 
@@ -40,7 +40,7 @@ pub struct CachedFile {
     pub size: u64,
     /// RFC 3339, in UTC.
     pub last_used: String,
-    /// What it was in the bundles that were exported: images, paths.
+    /// Its uses in exported bundles: image names and paths.
     pub used_as: Vec<String>,
 }
 
@@ -50,17 +50,17 @@ pub struct CachedFile {
 pub struct PrunedCache {
     pub files: usize,
     pub unfinished: usize,
-    /// Bytes that are free now.
+    /// The bytes freed.
     pub freed: u64,
-    /// Bytes that the cache has forgotten, and that bundles of the user's still hold: they are free once those are deleted.
+    /// Bytes dropped from the cache but still used by the user's bundles; they are freed once those are deleted.
     pub in_outputs: u64,
     /// Bytes that are left.
     pub kept: u64,
-    /// Nothing was removed; this is what would be.
+    /// Nothing was removed; the numbers show what would be.
     pub dry_run: bool,
 }
 
-/// What to prune, and whether.
+/// The options of `kk cache prune`.
 pub struct Prune {
     pub limits: CacheLimits,
     pub dry_run: bool,
@@ -68,7 +68,7 @@ pub struct Prune {
     pub confirm: Box<dyn Fn(&str) -> bool>,
 }
 
-/// The directory in which exports keep what they fetched.
+/// Returns the cache directory.
 pub fn path() -> Result<PathBuf, JobError> {
     Cache::default_root().ok_or_else(|| {
         JobError::new(Kind::Usage, "there is no directory for the download cache")
@@ -76,7 +76,7 @@ pub fn path() -> Result<PathBuf, JobError> {
     })
 }
 
-/// Looks without waiting for an export that is at work.
+/// Lists the cache without waiting for a running export.
 pub fn list() -> Result<Listing, JobError> {
     let root = path()?;
     let stock = CacheListing::read(&root).map_err(unreadable)?;
@@ -101,7 +101,7 @@ pub fn list() -> Result<Listing, JobError> {
     })
 }
 
-/// Removes what is beyond the limits, once no export uses the cache any more.
+/// Waits until no export uses the cache, then removes what exceeds the limits.
 pub async fn prune(prune: &Prune, events: &Events) -> Result<PrunedCache, JobError> {
     let root = path()?;
     if prune.dry_run {
@@ -142,7 +142,7 @@ fn pruned(stock: &CacheListing, gone: &CacheListing, dry_run: bool) -> PrunedCac
     }
 }
 
-/// What each digest was in the bundles that were exported. A record that cannot be read names nothing.
+/// Returns the uses of each digest in exported bundles. Unreadable records are skipped.
 fn names(root: &Path, digests: &[Digest]) -> BTreeMap<Digest, BTreeSet<String>> {
     let mut names: BTreeMap<Digest, BTreeSet<String>> = BTreeMap::new();
     let inventories = digests.iter().filter_map(|digest| exports::find(root, digest).ok().flatten());

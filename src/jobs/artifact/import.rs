@@ -1,4 +1,4 @@
-//! `kk artifact import`: a bundle into a site's store.
+//! `kk artifact import`: imports a bundle into a site's store.
 
 use std::collections::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
@@ -21,17 +21,17 @@ use crate::run::Command;
 use crate::site::{Site, lock_store};
 use crate::trust::receipt::DeliveryState;
 
-/// What the command was asked to do.
+/// The options of `kk artifact import`.
 #[derive(Clone, Debug)]
 pub struct ImportOptions {
-    /// The bundle, and those it builds upon; see [`open_bundle::open_bundle`].
+    /// The bundle and its bases; see [`open_bundle::open_bundle`].
     pub bundle: Vec<PathBuf>,
     pub place: TargetStore,
-    /// Take a bundle of a lower release than the site has.
+    /// Accept a bundle with a lower release number than the site's.
     pub allow_downgrade: bool,
 }
 
-/// Which store.
+/// The store to use.
 #[derive(Clone, Debug)]
 pub enum TargetStore {
     /// The site of this cluster file.
@@ -45,19 +45,19 @@ pub enum TargetStore {
 pub struct Imported {
     pub store: PathBuf,
     pub name: String,
-    /// Digest of the inventory, made whole.
+    /// The digest of the complete inventory.
     pub digest: Digest,
-    /// Contents that were there already.
+    /// The number of contents that already existed.
     pub found: usize,
-    /// Contents that were written.
+    /// The number of contents written.
     pub written: usize,
-    /// Bytes of these.
+    /// The number of bytes written.
     pub bytes: u64,
     pub seconds: f64,
 }
 
-/// Reads the bundle once: each content is checked while it is put in its place. The bundle counts as imported when all
-/// of it is proven and on the disk; a run that was interrupted is continued by the next one.
+/// Imports the bundle in one pass, verifying each content as it is stored. The import is complete once everything is verified and on disk;
+/// the next run resumes an interrupted one.
 pub fn run(options: &ImportOptions, events: &Events) -> Result<Imported, JobError> {
     let started = Instant::now();
     let (root, site, demand) = place(options, events)?;
@@ -98,7 +98,7 @@ pub fn run(options: &ImportOptions, events: &Events) -> Result<Imported, JobErro
     Ok(Imported { store: root, name: inventory.name, digest, found, written: written.len(), bytes, seconds })
 }
 
-/// Where the store is, whose it is, and what its site demands of bundles.
+/// Returns the store's path, its site, and the site's requirements on bundles.
 fn place(options: &ImportOptions, events: &Events) -> Result<(PathBuf, Option<Site>, Demand), JobError> {
     match &options.place {
         TargetStore::Folder(folder) => Ok((folder.clone(), None, Demand::default())),
@@ -111,8 +111,7 @@ fn place(options: &ImportOptions, events: &Events) -> Result<(PathBuf, Option<Si
     }
 }
 
-/// What a delta bundle leaves out, and the store does not hold, is taken from other bundles that were named. Nothing is
-/// written where it is nowhere.
+/// Takes content that a delta bundle omits, and the store lacks, from the other given bundles. Writes nothing if any of it is unavailable.
 fn from_others(
     bundle: &Bundle<Unverified>,
     others: &[Bundle<Unverified>],
@@ -132,11 +131,11 @@ fn from_others(
     Ok(lacking.into_iter().map(|content| content.sha256).collect())
 }
 
-/// Says so before anything is written rather than in the middle of it.
+/// Checks the free disk space before writing, rather than failing midway.
 fn room_for(store: &Store, contents: Vec<ExpectedContent>) -> Result<(), JobError> {
     let missing = contents.into_iter().filter(|content| !store.has(content));
     let needed = missing.fold(0u64, |sum, content| sum.saturating_add(content.size));
-    // Where it cannot be told, the disk tells itself.
+    // If the free space is unknown, a full disk shows up later as a write error.
     let Ok(free) = fs4::available_space(store.root()) else { return Ok(()) };
     if free >= needed {
         return Ok(());
@@ -146,10 +145,10 @@ fn room_for(store: &Store, contents: Vec<ExpectedContent>) -> Result<(), JobErro
         .hint("free some space there, remove bundles with kk artifact store prune, or choose another directory with --store"))
 }
 
-/// A store while it is filled, from several threads.
+/// A store that several threads are filling.
 struct StoreFilling<'a> {
     store: &'a Store,
-    /// Contents that are under way or done; one that has several paths is put once.
+    /// The contents in progress or done. A content with several paths is stored once.
     state: Mutex<FilledStore>,
 }
 
@@ -158,9 +157,9 @@ struct FilledStore {
     begun: HashSet<Digest>,
     found: usize,
     written: Vec<ExpectedContent>,
-    /// Entries that are not what they should be, until a good copy of them comes along.
+    /// Corrupt entries, kept here until an intact copy is found.
     wrong: HashMap<Digest, StoreError>,
-    /// What the store itself cannot do.
+    /// An error of the store itself.
     failed: Option<StoreError>,
 }
 
@@ -173,7 +172,7 @@ impl<'a> StoreFilling<'a> {
         self.state.lock().unwrap_or_else(std::sync::PoisonError::into_inner)
     }
 
-    /// Puts one entry. A damaged one is reported by whoever verifies; what the store itself cannot do is kept here.
+    /// Stores one entry. The verifier reports damaged entries; errors of the store itself are recorded here.
     fn take(&self, member: &Member, reader: &mut EntryReader) {
         let Some(content) = member.content() else { return };
         {
@@ -200,7 +199,7 @@ impl<'a> StoreFilling<'a> {
         }
     }
 
-    /// How many contents were there, and which were written.
+    /// Returns the number of contents that already existed, and those that were written.
     fn done(self) -> Result<(usize, Vec<ExpectedContent>), JobError> {
         let filled = self.state.into_inner().unwrap_or_else(std::sync::PoisonError::into_inner);
         match filled.failed.or(filled.wrong.into_values().next()) {
@@ -210,7 +209,7 @@ impl<'a> StoreFilling<'a> {
     }
 }
 
-/// A store that cannot be used, in words for a person.
+/// Converts a store error into a message for the user.
 pub(super) fn unusable(error: StoreError) -> JobError {
     let kind = match &error {
         StoreError::Content { .. } => Kind::Bundle,
@@ -221,7 +220,7 @@ pub(super) fn unusable(error: StoreError) -> JobError {
     if full { report.hint("free some space there, then run the same command again: it continues") } else { report }
 }
 
-/// Where a store is, and whose.
+/// Returns a store's path and its site.
 pub(super) fn store_of(place: &TargetStore) -> Result<(PathBuf, Option<Site>), JobError> {
     Ok(match place {
         TargetStore::Folder(folder) => (folder.clone(), None),
@@ -232,7 +231,7 @@ pub(super) fn store_of(place: &TargetStore) -> Result<(PathBuf, Option<Site>), J
     })
 }
 
-/// The store at a place, which must be there.
+/// Opens an existing store.
 pub(super) fn open(root: &Path) -> Result<Store, JobError> {
     Store::open(root).map_err(|error| unusable(error).hint("kk artifact import makes a store"))
 }

@@ -9,21 +9,21 @@ use crate::error::JobError;
 use crate::jobs::bundle::open_bundle;
 use crate::trust::SignatureFile;
 
-/// What is in a bundle, counted for people.
+/// A summary of a bundle's contents, for display.
 #[derive(Clone, Debug)]
 pub struct BundleSummary {
     pub inventory: Inventory,
-    /// Digest of the inventory, and so of the whole bundle.
+    /// The digest of the inventory, which covers the whole bundle.
     pub digest: Digest,
-    /// Fingerprint of the key that it says it is signed by, unchecked; `None` where it is not signed.
+    /// The fingerprint of the claimed signing key, unverified; `None` if the bundle is unsigned.
     pub signed_by: Option<String>,
-    /// Bytes of each image's own blobs, in the inventory's order; what images share counts for each of them.
+    /// The size of each image's blobs in bytes, in inventory order. Shared blobs count for each image.
     pub image_sizes: Vec<u64>,
-    /// Bytes of all components, of all blobs (each once), and of all else.
+    /// The total sizes of the components, the distinct blobs, and everything else.
     pub totals: Totals,
 }
 
-/// Bytes, uncompressed.
+/// Uncompressed sizes in bytes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Totals {
     pub components: u64,
@@ -33,7 +33,7 @@ pub struct Totals {
     pub packages: u64,
 }
 
-/// Reads the inventory alone, however large the bundle is.
+/// Summarizes a bundle, reading only its inventory.
 pub fn run(paths: &[PathBuf]) -> Result<BundleSummary, JobError> {
     let bundle = open_bundle::open_bundle(paths)?;
     let signed_by = bundle.signature().map(|bytes| match SignatureFile::parse(bytes) {
@@ -61,7 +61,7 @@ fn count(inventory: Inventory, digest: Digest) -> BundleSummary {
     BundleSummary { inventory, digest, signed_by: None, image_sizes, totals }
 }
 
-/// Sizes come from outside.
+/// Sums with saturation, because the sizes are untrusted.
 fn sum(sizes: impl Iterator<Item = u64>) -> u64 {
     sizes.fold(0, u64::saturating_add)
 }

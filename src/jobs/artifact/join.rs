@@ -1,4 +1,4 @@
-//! `kk artifact join`: one file again, of the parts of a bundle.
+//! `kk artifact join`: joins the parts of a bundle into one file.
 
 use std::path::PathBuf;
 use std::time::Instant;
@@ -14,12 +14,12 @@ use crate::files;
 use crate::jobs::bundle::acceptance::Demand;
 use crate::jobs::bundle::open_bundle;
 
-/// What the command was asked to do.
+/// The options of `kk artifact join`.
 #[derive(Clone, Debug)]
 pub struct JoinOptions {
     /// The parts; see [`open_bundle::open_bundle`].
     pub bundle: Vec<PathBuf>,
-    /// The file to write; where none is named, the bundle's own name in the current directory.
+    /// The file to write; defaults to the bundle's own name in the current directory.
     pub output: Option<PathBuf>,
     /// Replace an output that exists.
     pub overwrite: bool,
@@ -30,16 +30,16 @@ pub struct JoinOptions {
 #[serde(rename_all = "camelCase")]
 pub struct Joined {
     pub path: PathBuf,
-    /// Bytes of the file.
+    /// The file size in bytes.
     pub size: u64,
-    /// Digest of the inventory, and so of the whole bundle.
+    /// The digest of the inventory, which covers the whole bundle.
     pub digest: Digest,
-    /// How many parts it was made of.
+    /// The number of parts.
     pub parts: u32,
     pub seconds: f64,
 }
 
-/// Checks each part while it is copied to its place.
+/// Joins the parts, verifying each while it is copied.
 pub fn run(options: &JoinOptions, events: &Events) -> Result<Joined, JobError> {
     let started = Instant::now();
     let parts = the_parts(options, events)?;
@@ -65,7 +65,8 @@ fn the_parts(options: &JoinOptions, events: &Events) -> Result<PartSet, JobError
     }
 }
 
-/// Known before anything is written: a name of the bundle's format, that does not replace another file unasked.
+/// Determines the output path before anything is written. It must match the bundle's format, and an existing file is replaced only on
+/// request.
 fn output(options: &JoinOptions, parts: &PartSet) -> Result<PathBuf, JobError> {
     let path = options.output.clone().unwrap_or_else(|| PathBuf::from(&parts.set.name));
     let format = ArchiveFormat::of_name(&path).map_err(|error| JobError::new(Kind::Usage, error.to_string()))?;

@@ -1,4 +1,4 @@
-//! Logins that other programs left on this machine: `docker login` and `podman login`, credential helpers included.
+//! Registry credentials stored on this machine by `docker login` and `podman login`, including credential helpers.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::env;
@@ -18,11 +18,11 @@ use crate::image::IDENTITY_TOKEN;
 /// Docker Hub, as Docker names it in its configuration.
 const DOCKER_HUB: &str = "https://index.docker.io/v1/";
 
-/// What was found on this machine.
+/// The credential sources found on this machine.
 pub(super) struct Logins {
     configs: Vec<DockerConfig>,
     events: Events,
-    /// Warnings that were given: one for each cause, and not for each registry.
+    /// The warnings already emitted, so that each cause is reported once and not per registry.
     told: Mutex<BTreeSet<String>>,
 }
 
@@ -35,21 +35,21 @@ struct DockerConfig {
     auths: BTreeMap<String, LoginEntry>,
     /// Helpers by registry.
     cred_helpers: BTreeMap<String, String>,
-    /// The helper for all others.
+    /// The helper for all other registries.
     creds_store: String,
 }
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct LoginEntry {
-    /// `user:password` in base64; empty where a helper keeps it.
+    /// `user:password` in base64; empty if a helper stores it.
     auth: String,
-    /// What some registries give in place of the password, which `auth` then lacks.
+    /// The token that some registries issue instead of the password, which is then missing from `auth`.
     identitytoken: Option<SecretString>,
 }
 
 impl Logins {
-    /// Reads what there is. A file that cannot be used is told of: whoever logged in there would wonder.
+    /// Reads the existing files. Warns about an unusable one, because the user expects its credentials to apply.
     pub fn read(events: &Events) -> Self {
         Self::of_files(files(), events)
     }
@@ -60,7 +60,7 @@ impl Logins {
             Ok(bytes) if bytes.trim_ascii().is_empty() => None,
             Ok(bytes) => match serde_json::from_slice::<DockerConfig>(&bytes) {
                 Ok(config) => Some(DockerConfig { path, ..config }),
-                // The reader's own words may repeat a password.
+                // The parser's message may quote a password.
                 Err(error) => {
                     let (line, column) = (error.line(), error.column());
                     logins.warn(format!("{}:{line}:{column} cannot be understood", path.display()));
@@ -77,13 +77,12 @@ impl Logins {
         Self { configs, ..logins }
     }
 
-    /// The login for a registry; `None` where nobody logged in. Helpers are asked, which may take as long as a person needs to
-    /// unlock a keyring.
+    /// Returns the credentials for a registry, if any. Runs credential helpers, which may block while the user unlocks a keyring.
     pub fn of(&self, host: &str) -> Option<HelperLogin> {
         self.configs.iter().find_map(|config| self.of_config(config, host))
     }
 
-    /// As Docker does it: the registry's own helper, the one for all, then the file.
+    /// Follows Docker's order: the registry's own helper, the default helper, then the file.
     fn of_config(&self, config: &DockerConfig, host: &str) -> Option<HelperLogin> {
         let key = if host == "docker.io" { DOCKER_HUB } else { host };
         let own = config.cred_helpers.get(host).or_else(|| config.cred_helpers.get(key));
@@ -97,7 +96,7 @@ impl Logins {
                 }
             }
         }
-        // Podman keeps logins for parts of a registry too: the one for all of it comes first.
+        // Podman also stores credentials for paths within a registry; prefer those for the whole registry.
         let entries = config.auths.iter().filter(|(key, _)| host_of(key) == host);
         let (_, entry) = entries.min_by_key(|(key, _)| key.len())?;
         if let Some(token) = entry.identitytoken.as_ref().filter(|token| !token.expose_secret().is_empty()) {
@@ -116,7 +115,7 @@ impl Logins {
     }
 }
 
-/// Where logins are kept, in the order in which they are asked.
+/// Returns the credential files in lookup order.
 fn files() -> Vec<PathBuf> {
     let set = |name| env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from);
     let home = env::home_dir();
@@ -127,7 +126,7 @@ fn files() -> Vec<PathBuf> {
     set("REGISTRY_AUTH_FILE").into_iter().chain(docker).chain(podman).collect()
 }
 
-/// The registry that an entry is for: `https://index.docker.io/v1/` is Docker Hub.
+/// Returns the registry of an entry; `https://index.docker.io/v1/` is Docker Hub.
 fn host_of(key: &str) -> &str {
     let bare = key.trim_start_matches("https://").trim_start_matches("http://");
     match bare.split('/').next().unwrap_or_default() {

@@ -1,4 +1,4 @@
-//! `kk artifact packages build`: a set of packages for hosts that run what this machine runs.
+//! `kk artifact packages build`: builds a package set for hosts with the same operating system as this machine.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -17,22 +17,22 @@ use crate::install::packages::package;
 use crate::packages::{self, Manager, PackagesError, RepositoryFile, RepositoryFiles};
 use crate::plan::preflight;
 
-/// What the command was asked to do.
+/// The options of `kk artifact packages build`.
 #[derive(Clone, Debug)]
 pub struct PackagesOptions {
-    /// Packages besides those that kk and Kubernetes call.
+    /// Packages in addition to those that kk and Kubernetes need.
     pub packages: Vec<String>,
     pub output: PathBuf,
 }
 
-/// What was made.
+/// The package set that was built.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct PackagesSummary {
     pub path: PathBuf,
     /// Bytes.
     pub size: u64,
-    /// Packages in it, with those that others depend on.
+    /// The number of packages, including dependencies.
     pub packages: usize,
     /// `ID` and `VERSION_ID` of os-release.
     pub id: String,
@@ -40,8 +40,8 @@ pub struct PackagesSummary {
     pub arch: String,
 }
 
-/// Downloads the packages with all that they depend on, through the package manager of this machine and from its sources, and writes
-/// them with an index. Nothing is installed here.
+/// Downloads the packages and all their dependencies with this machine's package manager and repositories, and writes them with an index.
+/// Installs nothing.
 pub fn build(options: &PackagesOptions, events: &Events) -> Result<PackagesSummary, JobError> {
     let (id, version) = system()?;
     let manager = manager()?;
@@ -77,7 +77,7 @@ fn unwritable(path: &Path, source: io::Error) -> JobError {
     failed(format!("{} cannot be written", path.display())).because(source)
 }
 
-/// Beside the output, so that the set is moved there and not copied.
+/// Returns the output's directory, so that the set can be renamed into place instead of copied.
 fn output_folder(output: &Path) -> PathBuf {
     match output.parent() {
         Some(parent) if !parent.as_os_str().is_empty() => parent.to_owned(),
@@ -109,12 +109,12 @@ fn manager() -> Result<Manager, JobError> {
     }
 }
 
-/// What kk, kubeadm and the kubelet call.
+/// Returns the packages of the tools that kk, kubeadm and the kubelet call.
 fn usual(manager: Manager) -> BTreeSet<String> {
     preflight::all_tools().iter().map(|tool| package(tool, manager).to_owned()).collect()
 }
 
-/// Runs a program and shows the end of what it said where it fails.
+/// Runs a command and, if it fails, shows the end of its output.
 fn run(command: &mut Command, hint: &str) -> Result<Vec<u8>, JobError> {
     let program = command.get_program().to_string_lossy().into_owned();
     let output = command.env("LC_ALL", "C").env("DEBIAN_FRONTEND", "noninteractive").output();
@@ -128,7 +128,7 @@ fn run(command: &mut Command, hint: &str) -> Result<Vec<u8>, JobError> {
     Err(failed(format!("{program} failed")).details(last).hint(hint))
 }
 
-/// apt resolves for a machine that has nothing, so that the set suffices for any host.
+/// Makes apt resolve against an empty system, so that the set is sufficient for any host.
 fn apt(work: &Path, repository: &Path, names: &BTreeSet<String>) -> Result<(), JobError> {
     let nothing = work.join("status");
     disk::create_new(&nothing, FileAccess::Readable).map_err(|error| unwritable(&nothing, error))?;

@@ -1,4 +1,4 @@
-//! `kk artifact serve`: a bundle as a read-only registry, straight from its file.
+//! `kk artifact serve`: serves a bundle as a read-only registry, directly from its file.
 
 use std::io::{self, Read};
 use std::net::SocketAddr;
@@ -21,25 +21,25 @@ use crate::image::serve::{RegistryServer, Served, ServerLimits, Shelf, tls};
 use crate::jobs::bundle::open_bundle;
 use crate::quantity;
 
-/// What the command was asked to do.
+/// The options of `kk artifact serve`.
 pub struct ArtifactServeOptions {
     /// The bundle, or the parts of one; see [`open_bundle::open_bundle`].
     pub bundle: Vec<PathBuf>,
     pub listen: SocketAddr,
-    /// Files of the certificate and of its key, PEM.
+    /// The PEM files of the certificate and its key.
     pub tls: Option<(PathBuf, PathBuf)>,
 }
 
-/// A registry that answers.
+/// A running registry.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Serving {
     pub path: PathBuf,
-    /// Digest of the inventory, and so of the whole bundle.
+    /// The digest of the inventory, which covers the whole bundle.
     pub digest: Digest,
     /// `http://127.0.0.1:5000`
     pub url: String,
-    /// Its address and port, as clients name them.
+    /// The address and port that clients use.
     pub address: SocketAddr,
     pub tls: bool,
     /// Names of repositories, with their source registry.
@@ -47,14 +47,14 @@ pub struct Serving {
     pub images: usize,
 }
 
-/// Verifies the bundle, serves it, and stops in good order at SIGINT or SIGTERM. `ready` is called once it answers.
+/// Verifies the bundle, serves it, and shuts down gracefully on SIGINT or SIGTERM. Calls `ready` once it is listening.
 pub async fn run(
     options: ArtifactServeOptions,
     events: Events,
     ready: impl FnOnce(&Serving) -> Result<(), JobError>,
 ) -> Result<(), JobError> {
     let tls = options.tls.as_ref().map(|(certificate, key)| certificate_of(certificate, key)).transpose()?;
-    // Before the bundle is read, so that a port that is taken is known at once.
+    // Bind before reading the bundle, so that a port in use is reported immediately.
     let listener = TcpListener::bind(options.listen).await.map_err(|source| {
         JobError::internal(format!("cannot listen on {}", options.listen), source)
             .hint("--listen 127.0.0.1:0 takes any port that is free")
@@ -99,7 +99,7 @@ fn certificate_of(certificate: &Path, key: &Path) -> Result<Arc<rustls::ServerCo
     })
 }
 
-/// Becomes true at SIGINT or SIGTERM.
+/// Returns a flag that becomes true on SIGINT or SIGTERM.
 fn stopped() -> Result<watch::Receiver<bool>, JobError> {
     use tokio::signal::unix::{SignalKind, signal};
     let handle = |kind| signal(kind).map_err(|source| JobError::internal("cannot watch for signals", source));
@@ -115,10 +115,10 @@ fn stopped() -> Result<watch::Receiver<bool>, JobError> {
     Ok(receiver)
 }
 
-/// What the bundle offers, and which of its manifests refer to others.
+/// Builds the catalog of the bundle's images and referrers.
 fn shelf(bundle: &Bundle<Verified>) -> Result<Shelf, JobError> {
     let inventory = bundle.inventory();
-    // What a delta bundle leaves out is held by the others that were named, or it would have been refused.
+    // The other given bundles contain whatever a delta omits, or it would have been rejected.
     let mut shelf = Shelf::of(inventory, |_| true);
     let mut found = Vec::new();
     for (digest, object) in shelf.manifests().filter(|(_, object)| object.size <= LARGEST_DOCUMENT) {
@@ -137,7 +137,7 @@ fn shelf(bundle: &Bundle<Verified>) -> Result<Shelf, JobError> {
     Ok(shelf)
 }
 
-/// Tells of requests as events.
+/// Returns a callback that reports requests as events.
 fn tell(events: Events) -> RequestWatcher {
     Arc::new(move |served: Served| {
         let Served { peer, method, address, status, bytes, failure } = served;
@@ -149,7 +149,7 @@ fn tell(events: Events) -> RequestWatcher {
     })
 }
 
-/// A bundle as the source of what is served.
+/// Serves blobs from a bundle.
 struct BundleBlobs(Arc<Bundle<Verified>>);
 
 impl BlobSource for BundleBlobs {

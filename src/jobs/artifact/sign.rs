@@ -1,4 +1,4 @@
-//! `kk artifact sign`: puts a signature into a bundle that is written already.
+//! `kk artifact sign`: adds a signature to an existing bundle.
 
 use std::path::PathBuf;
 use std::time::Instant;
@@ -17,11 +17,11 @@ use crate::jobs::key;
 use crate::jobs::password::Passphrase;
 use crate::trust::{Endorsement, Namespace, SignatureFile, SigningKey};
 
-/// What the command was asked to do.
+/// The options of `kk artifact sign`.
 pub struct SignOptions {
     pub bundle: Vec<PathBuf>,
     pub signing: Signing,
-    /// In place of the bundle itself.
+    /// Write to this file instead of replacing the bundle.
     pub output: Option<PathBuf>,
     /// Replace an output that exists.
     pub overwrite: bool,
@@ -32,29 +32,29 @@ pub struct SignOptions {
 #[serde(rename_all = "camelCase")]
 pub struct Signed {
     pub path: PathBuf,
-    /// Digest of the inventory, and so of the whole bundle: what the signature is about.
+    /// The digest of the inventory, which covers the whole bundle. This is what is signed.
     pub digest: Digest,
     /// Fingerprint and name of the key.
     pub signer: String,
-    /// Fingerprints and names of the keys that vouch for it; their word is carried along.
+    /// The fingerprints and names of the keys that endorse the signer. Their endorsements are included.
     pub endorsed_by: Vec<String>,
 }
 
-/// The key that signs, as the user names it.
+/// The signing key, as specified by the user.
 #[derive(Clone, Debug)]
 pub struct Signing {
     pub key: PathBuf,
     pub passphrase: Passphrase,
 }
 
-/// A key and who vouches for it: what it takes to sign a bundle.
+/// A signing key with its endorsements.
 pub struct Signer {
     key: SigningKey,
     endorsements: Vec<Endorsement>,
 }
 
 impl Signer {
-    /// Reads the key, asks for its passphrase, and takes along the endorsements beside it.
+    /// Reads the key, prompts for its passphrase, and loads the endorsements next to it.
     pub fn read(signing: &Signing) -> Result<Self, JobError> {
         let endorsements = key::endorsements(&signing.key)?;
         let key = key::signing_key(&signing.key, &signing.passphrase)?;
@@ -65,7 +65,7 @@ impl Signer {
         Ok(Self { key, endorsements })
     }
 
-    /// The content of `bundle.sig` for these bytes of `bundle.json`.
+    /// Returns the content of `bundle.sig` for these bytes of `bundle.json`.
     pub fn sign(&self, inventory: &[u8]) -> Result<Vec<u8>, JobError> {
         let signature = self.key.sign(Namespace::Bundle, inventory);
         let signature = signature.map_err(|source| JobError::internal("the key cannot sign", source))?;
@@ -73,8 +73,7 @@ impl Signer {
     }
 }
 
-/// Signs a bundle. Its first entries are written again, all others are copied as they are, and the copy is verified before it
-/// takes its place.
+/// Signs a bundle: rewrites its first entries, copies all others unchanged, and verifies the copy before renaming it into place.
 pub fn run(options: &SignOptions, events: &Events) -> Result<Signed, JobError> {
     let output = options.output.as_ref();
     let place = output.map(|output| files::refuse_output(output, options.overwrite)).transpose()?;

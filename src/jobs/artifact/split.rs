@@ -1,4 +1,4 @@
-//! `kk artifact split`: a bundle as parts for small media.
+//! `kk artifact split`: splits a bundle into parts for small media.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -15,16 +15,16 @@ use crate::jobs::bundle::acceptance::Demand;
 use crate::jobs::bundle::open_bundle;
 use crate::quantity;
 
-/// What the command was asked to do.
+/// The options of `kk artifact split`.
 #[derive(Clone, Debug)]
 pub struct SplitOptions {
     /// The bundle; see [`open_bundle::open_bundle`].
     pub bundle: Vec<PathBuf>,
-    /// Bytes; each part's file is smaller.
+    /// The size limit in bytes; each part's file is smaller.
     pub size: u64,
     /// Numbers of the parts to write; empty for all.
     pub only: Vec<u32>,
-    /// The directory to write to; beside the bundle where none is named.
+    /// The directory to write to; defaults to the bundle's directory.
     pub output: Option<PathBuf>,
 }
 
@@ -32,7 +32,7 @@ pub struct SplitOptions {
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct SplitSummary {
-    /// Digest of the inventory, and so of the whole bundle.
+    /// The digest of the inventory, which covers the whole bundle.
     pub digest: Digest,
     /// How many parts the bundle has.
     pub count: u32,
@@ -47,12 +47,11 @@ pub struct SplitSummary {
 pub struct WrittenPart {
     pub number: u32,
     pub path: PathBuf,
-    /// Bytes of its file.
+    /// The file size in bytes.
     pub size: u64,
 }
 
-/// Cuts, checks that there is room, and writes the parts one after the other. The same bundle and size give the same
-/// parts, byte for byte.
+/// Computes the parts, checks the free disk space, and writes them in sequence. The same bundle and size give byte-identical parts.
 pub fn run(options: &SplitOptions, events: &Events) -> Result<SplitSummary, JobError> {
     let started = Instant::now();
     let bundle = open_bundle::open(&options.bundle, &Demand::default(), events)?.bundle;
@@ -91,7 +90,7 @@ fn unfit(error: &CutError) -> JobError {
     }
 }
 
-/// The wanted numbers, sorted, each once.
+/// Returns the requested part numbers, sorted and deduplicated.
 fn numbers(only: &[u32], count: u32) -> Result<Vec<u32>, JobError> {
     if only.is_empty() {
         return Ok((1..=count).collect());
@@ -118,7 +117,7 @@ fn folder(options: &SplitOptions) -> PathBuf {
     options.output.clone().unwrap_or_else(|| beside.to_owned())
 }
 
-/// Parts of the same bundle are written again; every other file stays what it is.
+/// Parts of the same bundle may be overwritten; any other file may not.
 fn refuse_foreign_files(wanted: &[WrittenPart], set: &PartsHeader) -> Result<(), JobError> {
     for part in wanted {
         let path = &part.path;
@@ -140,18 +139,18 @@ fn refuse_foreign_files(wanted: &[WrittenPart], set: &PartsHeader) -> Result<(),
     Ok(())
 }
 
-/// Says so before anything is written rather than in the middle of it.
+/// Checks the free disk space before writing, rather than failing midway.
 fn room_for(wanted: &[WrittenPart], folder: &Path) -> Result<(), JobError> {
     if !folder.is_dir() {
         return Err(JobError::new(Kind::Usage, format!("{} is not a directory to write parts to", folder.display())));
     }
     let sizes = |path: &Path| fs::metadata(path).map_or(0, |metadata| metadata.len());
     let needed: u64 = wanted.iter().map(|part| part.size).sum();
-    // What is there already is replaced part by part, so that one part of it is there twice at most.
+    // Existing parts are replaced one at a time, so at most one exists twice.
     let largest = wanted.iter().map(|part| part.size.min(sizes(&part.path))).max().unwrap_or(0);
     let there: u64 = wanted.iter().map(|part| part.size.min(sizes(&part.path))).sum();
     let needed = needed - there + largest;
-    // Where it cannot be told, the disk tells itself.
+    // If the free space is unknown, a full disk shows up later as a write error.
     let Ok(free) = fs4::available_space(folder) else { return Ok(()) };
     if free >= needed {
         return Ok(());

@@ -1,4 +1,4 @@
-//! `kk artifact store`: what a site's store keeps, and what it need not keep any longer.
+//! `kk artifact store`: lists and prunes the bundles in a site's store.
 
 use std::time::UNIX_EPOCH;
 
@@ -10,16 +10,16 @@ use crate::error::{JobError, Kind};
 use crate::run::Command;
 use crate::site::{Site, lock_store};
 
-/// A kept bundle.
+/// A bundle in the store.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct KeptBundle {
     pub name: String,
-    /// Digest of the inventory, made whole.
+    /// The digest of the complete inventory.
     pub digest: Digest,
     pub components: usize,
     pub images: usize,
-    /// Bytes of its contents; those that bundles share count for each of them.
+    /// The size of its contents in bytes. Shared contents count for each bundle.
     pub size: u64,
     /// When it was imported last, in seconds since 1970.
     pub imported: u64,
@@ -31,11 +31,11 @@ pub struct KeptBundle {
 pub struct Removed {
     pub bundles: Vec<KeptBundle>,
     pub contents: usize,
-    /// Bytes of these contents.
+    /// The size of the removed contents in bytes.
     pub bytes: u64,
 }
 
-/// The bundles that a store keeps, the one that was imported last at the end.
+/// Lists the bundles in a store, most recently imported last.
 pub fn list(place: &TargetStore) -> Result<Vec<KeptBundle>, JobError> {
     let store = import::open(&import::store_of(place)?.0)?;
     let kept = store.kept().map_err(import::unusable)?;
@@ -53,8 +53,8 @@ pub fn list(place: &TargetStore) -> Result<Vec<KeptBundle>, JobError> {
         .collect())
 }
 
-/// Keeps the newest bundles and removes the others, with every content that no kept bundle needs. What a site's hosts run, and
-/// what they ran before, stays whatever was imported since: hosts are added, fixed and brought back from it.
+/// Keeps the newest bundles, and removes the others with all content that no kept bundle needs. The bundles that a site's hosts run now and
+/// ran before are always kept, because they are needed to add, repair and roll back hosts.
 pub fn prune(place: &TargetStore, keep: usize, confirm: &dyn Fn(&str) -> bool) -> Result<Removed, JobError> {
     let (root, site) = import::store_of(place)?;
     let site = site.or_else(|| Site::of_store(&root));
@@ -97,7 +97,7 @@ mod tests {
         .unwrap()
     }
 
-    /// Keeps these bundles in the site's store, each imported a minute after the one before.
+    /// Imports these bundles into the site's store, one minute apart.
     fn import(store: &Store, names: &[&str]) {
         let start = std::time::SystemTime::now() - std::time::Duration::from_secs(3600);
         for (minute, name) in names.iter().enumerate() {
@@ -129,13 +129,13 @@ mod tests {
             ("first", DeliveryState::Installed),
             ("second", DeliveryState::Upgraded),
             ("third", DeliveryState::Upgraded),
-            // Hosts were added from the same bundle: it is still the second that ran before.
+            // Adding hosts from the same bundle leaves the second as the previous one.
             ("third", DeliveryState::Installed),
             ("fifth", DeliveryState::Imported),
         ] {
             site.delivered(&inventory(name), None, result, &[]).unwrap();
         }
-        // By the cluster file, and by the directory that is the site's store.
+        // Address the store both by the cluster file and by its directory.
         prune(&place, 1, &|question| question.contains("first") && !question.contains("second")).unwrap();
         assert_eq!(left(&place), ["second", "third", "sixth"]);
         let by_folder = TargetStore::Folder(site.bundle_store());

@@ -1,4 +1,4 @@
-//! `kk artifact verify`: whether every byte of a bundle is what it should be; with `--parts`, of the parts on one medium.
+//! `kk artifact verify`: verifies every byte of a bundle or, with `--parts`, of the parts on one medium.
 
 use std::path::PathBuf;
 
@@ -19,23 +19,22 @@ use crate::trust::Accepted;
 #[serde(rename_all = "camelCase")]
 pub struct CheckedBundle {
     pub path: PathBuf,
-    /// Digest of the inventory, and so of the whole bundle.
+    /// The digest of the inventory, which covers the whole bundle.
     pub digest: Digest,
     pub components: usize,
     pub images: usize,
     pub blobs: usize,
-    /// Whether it carries a signature, by whomever.
+    /// Whether the bundle has a signature by any key.
     pub signed: bool,
-    /// Fingerprint and name of the trusted key that signed it; absent where none was asked for.
+    /// The fingerprint and name of the trusted signing key; absent if no signature was required.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub signer: Option<String>,
-    /// The keys that lead from a trusted one to the signer, the trusted one first; empty where it is trusted itself.
+    /// The chain of keys from a trusted one to the signer, trusted key first; empty if the signer is trusted directly.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub endorsed_by: Vec<String>,
 }
 
-/// Reads the whole bundle once; every bad entry of it is named. Where there are files with `keys`, one of these keys
-/// must have signed it, which is looked at first.
+/// Reads the whole bundle once and reports every bad entry. If `keys` files are given, first checks that one of those keys signed it.
 pub fn run(
     paths: &[PathBuf],
     keys: &[PathBuf],
@@ -66,13 +65,13 @@ pub struct CheckedParts {
     pub name: String,
     /// How many parts the bundle has.
     pub count: u32,
-    /// Numbers of the parts that are here and whole.
+    /// The numbers of the parts that are present and intact.
     pub whole: Vec<u32>,
-    /// Numbers of the parts that are not here.
+    /// The numbers of the missing parts.
     pub missing: Vec<u32>,
 }
 
-/// Reads every part that is there once, each copy of it, and checks it against the checksums in its own header.
+/// Reads every copy of every present part once, and verifies it against the checksums in its own header.
 pub fn parts_on_medium(paths: &[PathBuf], depth: VerifyDepth, events: &Events) -> Result<CheckedParts, JobError> {
     let parts = match open_bundle::sources(paths, events)?.as_slice() {
         [BundleLocation::Parts(parts)] => parts.clone(),

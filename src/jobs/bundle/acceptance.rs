@@ -1,4 +1,4 @@
-//! What is demanded of a bundle before it is read: by whom it must be signed, and that it is none that was overtaken.
+//! The requirements that a bundle must meet before it is read: a trusted signature, and no downgrade.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -14,14 +14,14 @@ use crate::trust::{
     self, Accepted, Namespace, PublicKey, SignatureFile, SignatureFileError, SignatureRefusal, TrustedSigners,
 };
 
-/// What is demanded of a bundle. Nothing by default.
+/// The requirements on a bundle; none by default.
 #[derive(Clone, Debug, Default)]
 pub struct Demand {
-    /// Keys of which one must have signed; no signature is needed where there are none.
+    /// The bundle must be signed by one of these keys. If there are none, no signature is needed.
     trust: TrustedSigners,
     /// Highest accepted release by bundle name.
     releases: BTreeMap<String, u64>,
-    /// Who demands it, for messages: `--key`, `cluster.yaml`.
+    /// The source of the requirements, for messages: `--key`, `cluster.yaml`.
     by: String,
 }
 
@@ -36,17 +36,17 @@ pub enum SignatureRefused {
     Signer(#[from] SignatureRefusal),
 }
 
-/// What was found of a bundle that was accepted.
+/// The details of an accepted bundle.
 #[derive(Clone, Debug)]
 pub struct AcceptedBundle {
-    /// By whom it is signed, where that was demanded.
+    /// The signer, if a signature was required.
     pub accepted: Option<Accepted>,
     name: String,
     release: Option<u64>,
 }
 
 impl Demand {
-    /// A signature by one of the keys in these files; nothing where there are none.
+    /// Requires a signature by one of the keys in these files; requires nothing if there are none.
     pub fn of_key_files(paths: &[PathBuf]) -> Result<Self, JobError> {
         let trusted = key::trusted(paths, Namespace::Bundle)?;
         Ok(Self {
@@ -56,8 +56,8 @@ impl Demand {
         })
     }
 
-    /// What the cluster file demands, and the site's record of what it accepted before. `allow_downgrade` takes a lower
-    /// release than that.
+    /// Returns the requirements from the cluster file and the site's record of accepted releases. `allow_downgrade` permits a lower
+    /// release.
     pub fn of_site(cluster: &Cluster, allow_downgrade: bool, events: &Events) -> Result<Self, JobError> {
         let record = TrustRecord::of(cluster)?;
         let file = cluster.path.display();
@@ -79,7 +79,7 @@ impl Demand {
         })
     }
 
-    /// A signature by one of the keys in these files, for a site without a cluster file; of any release.
+    /// Requires a signature by one of the keys in these files, for a site without a cluster file. Any release is accepted.
     pub fn of_named_keys(cluster: &Cluster, paths: &[PathBuf], events: &Events) -> Result<Self, JobError> {
         let record = TrustRecord::of(cluster)?;
         let trusted = key::trusted(paths, Namespace::Bundle)?;
@@ -92,8 +92,8 @@ impl Demand {
         Ok(Self { trust, by: "--key".into(), ..Self::default() })
     }
 
-    /// Opens a bundle by way of this demand: `open` hands the check to [`crate::bundle::Bundle::open_checked`]. Returns
-    /// by whom the bundle is signed where that was demanded.
+    /// Opens a bundle under these requirements: `open` passes the check to [`crate::bundle::Bundle::open_checked`]. Returns the signer if a
+    /// signature was required.
     pub fn opening<T>(
         &self,
         open: impl FnOnce(&SignatureCheck<'_>) -> Result<T, OpenError>,
@@ -138,12 +138,12 @@ impl Demand {
 }
 
 impl AcceptedBundle {
-    /// Fingerprint and name of the key that signed, where a signature was demanded.
+    /// Returns the fingerprint and name of the signing key, if a signature was required.
     pub fn signer(&self) -> Option<String> {
         self.accepted.as_ref().map(|accepted| accepted.signer.to_string())
     }
 
-    /// Tells the operator who signed, and who vouched for that key.
+    /// Reports the signing key and its endorsers to the operator.
     pub fn tell(&self, events: &Events) {
         let Some(accepted) = &self.accepted else { return };
         let mut message = format!("{} is signed by {}", self.name, accepted.signer);
@@ -151,7 +151,7 @@ impl AcceptedBundle {
         events.emit(Event::Note { message });
     }
 
-    /// Records at the site what was accepted, before the bundle changes anything there.
+    /// Records the accepted bundle at the site, before the bundle changes anything there.
     pub fn record(&self, site: &Site) -> Result<(), JobError> {
         site.remember(|record| {
             if let Some(accepted) = &self.accepted {
@@ -166,7 +166,7 @@ impl AcceptedBundle {
     }
 }
 
-/// Keys of a cluster file, which were checked when it was read.
+/// Parses a cluster file's keys, which were validated when it was read.
 fn keys_of(lines: &[String]) -> Vec<PublicKey> {
     lines.iter().filter_map(|line| PublicKey::parse(line).ok()).collect()
 }
@@ -192,7 +192,7 @@ mod tests {
         cluster
     }
 
-    /// Runs a bundle past the site's demands and records it, as `kk create cluster` does.
+    /// Checks a bundle against the site's requirements and records it, as `kk create cluster` does.
     fn deliver(cluster: &Cluster, json: &[u8], sig: Option<&[u8]>, release: Option<u64>) -> Result<String, String> {
         let demand = Demand::of_site(cluster, false, &silent()).map_err(|error| error.to_string())?;
         let accepted = demand.check(json, sig).map_err(|error| error.to_string())?;
@@ -214,7 +214,7 @@ mod tests {
         assert!(deliver(&cluster_file, b"{}", Some(&sign(&new, Vec::new())), None).is_err());
         let word = Endorsement::sign(&old, new.public()).unwrap();
         assert!(deliver(&cluster_file, b"{}", Some(&sign(&new, vec![word])), None).unwrap().ends_with("(new)"));
-        // Known from now on, as long as the old key is listed and the new one is not revoked.
+        // The new key is trusted from now on, as long as the old key is listed and the new one is not revoked.
         assert!(deliver(&cluster_file, b"{}", Some(&sign(&new, Vec::new())), None).is_ok());
         let mut revoked = cluster_file.clone();
         revoked.spec.artifact.revoked_keys = vec![new.public().line()];

@@ -1,4 +1,4 @@
-//! The bundle of a command that names none: one that the site had before, if it is still there.
+//! The default bundle for a command that is given none: one that the site used before, if it still exists.
 
 use std::io;
 use std::path::PathBuf;
@@ -13,11 +13,8 @@ use crate::event::{Event, Events, silent};
 use crate::quantity;
 use crate::site::{Delivery, Site};
 
-/// Where the newest bundle lies that this site had and that brings the release of the cluster file; where none does, the newest of
-/// all. It is told, and proven like any other afterwards.
-///
-/// # Errors
-/// The site had none, or none of them is there any more.
+/// Finds the site's newest bundle with the cluster file's release, or else its newest bundle. The choice is reported, and the bundle is
+/// later verified like any other. Fails if the site never had a bundle, or none exists any more.
 pub fn find(cluster: &Cluster, events: &Events) -> Result<Vec<PathBuf>, JobError> {
     let hint = "name the bundle from kk artifact export with -a FILE";
     let none = || JobError::new(Kind::Usage, "no bundle was named, and this site has none yet").hint(hint);
@@ -25,7 +22,7 @@ pub fn find(cluster: &Cluster, events: &Events) -> Result<Vec<PathBuf>, JobError
     let store = delta_content::store(&site.bundle_store())?;
     let mut deliveries = site.deliveries()?;
     deliveries.reverse();
-    // A sort that keeps the order: the newest stays first among equals.
+    // The sort is stable, so the newest stays first among equals.
     deliveries.sort_by_cached_key(|one| !brings(&site, store.as_ref(), one, &cluster.spec.kubernetes.version));
     let wanted = deliveries.first().ok_or_else(none)?;
     let about = format!("{} of {}", wanted.name, quantity::moment(wanted.seconds.into()));
@@ -35,7 +32,7 @@ pub fn find(cluster: &Cluster, events: &Events) -> Result<Vec<PathBuf>, JobError
         events.emit(Event::Note { message });
         return Ok(wanted.paths.clone());
     }
-    // A store has what a bundle held, and not the signature over it.
+    // A store keeps a bundle's contents, but not its signature.
     let signed = !cluster.spec.artifact.trusted_keys.is_empty();
     let store = store.filter(|_| !signed);
     if let Some((store, inventory)) = store.and_then(|store| kept(&store, &wanted.digest).map(|one| (store, one))) {
@@ -47,11 +44,11 @@ pub fn find(cluster: &Cluster, events: &Events) -> Result<Vec<PathBuf>, JobError
     let error = JobError::new(Kind::Usage, format!("no bundle was named, and {about} is no longer at this site"))
         .details([format!("Its digest is {}.{was}", wanted.digest)])
         .hint(hint);
-    // Where signatures are demanded, only the file itself will do.
+    // If signatures are required, only the original file will do.
     Err(if signed { error } else { error.hint("kk artifact import keeps a bundle in the site's store") })
 }
 
-/// Finds the bundle of a delivery where it was, or in the site's store. From the store it has no signature.
+/// Finds the bundle of a delivery at its original path, or in the site's store. A bundle from the store has no signature.
 pub fn locate(site: &Site, delivery: &Delivery) -> Result<Option<Vec<PathBuf>>, JobError> {
     if is_there(delivery) {
         return Ok(Some(delivery.paths.clone()));
@@ -61,14 +58,14 @@ pub fn locate(site: &Site, delivery: &Delivery) -> Result<Option<Vec<PathBuf>>, 
     Ok(path.transpose()?.map(|path| vec![path]))
 }
 
-/// Whether a bundle is known to bring this release of Kubernetes.
+/// Whether a bundle is known to contain this Kubernetes release.
 fn brings(site: &Site, store: Option<&Store>, delivery: &Delivery, version: &str) -> bool {
     let has = |inventory: &Inventory| inventory.versions("kubeadm").contains(&version);
     let brought = site.brought().ok().and_then(|mut all| all.remove(&delivery.digest));
     brought.or_else(|| kept(store?, &delivery.digest)).is_some_and(|inventory| has(&inventory))
 }
 
-/// Whether the very bundle still lies where it lay.
+/// Whether the same bundle is still at its original path.
 fn is_there(delivery: &Delivery) -> bool {
     let found = || open_bundle::open_bundle(&delivery.paths).ok()?.inventory().whole_digest();
     !delivery.paths.is_empty() && delivery.paths.iter().all(|path| path.exists()) && found() == Some(delivery.digest)
@@ -78,7 +75,7 @@ fn kept(store: &Store, digest: &Digest) -> Option<Inventory> {
     store.kept().ok()?.into_iter().find(|one| one.digest == *digest).map(|one| one.inventory)
 }
 
-/// A bundle that leaves out all that the store holds: a small file, which the store completes as it does a delta.
+/// Writes a small bundle that omits everything in the store, which then completes it like a delta.
 fn from_store(store: &Store, mut inventory: Inventory, digest: &Digest) -> Result<PathBuf, JobError> {
     let base = inventory::Base { name: inventory.name.clone(), digest: *digest };
     inventory.leave_out(base, |_, _| true);

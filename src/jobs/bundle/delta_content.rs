@@ -1,4 +1,4 @@
-//! Who at a site holds what a delta bundle leaves out: proven before anything is touched.
+//! Checks, before anything is changed, that the site has the content that a delta bundle omits.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::Arc;
@@ -11,7 +11,7 @@ use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
 use crate::quantity;
 
-/// The site's store, where it has one.
+/// Opens the site's store, if it has one.
 pub fn store(root: &std::path::Path) -> Result<Option<Store>, JobError> {
     match Store::open(root) {
         Ok(store) => Ok(Some(store)),
@@ -20,12 +20,12 @@ pub fn store(root: &std::path::Path) -> Result<Option<Store>, JobError> {
     }
 }
 
-/// Puts a store behind the bundle, without checking what it has.
+/// Backs the bundle with a store, without checking the store's contents.
 pub fn backed(bundle: &Bundle<Verified>, store: Option<Store>) -> Arc<Bundle<Verified>> {
     Arc::new(bundle.clone().backed_by(store.map(|store| Arc::new(store) as Arc<dyn ContentHolder>)))
 }
 
-/// The bundle with a store behind it, and what neither it nor another bundle that was named holds.
+/// Returns the bundle backed by the store, and the contents found neither there nor in another given bundle.
 pub async fn at_site(
     bundle: Arc<Bundle<Verified>>,
     store: Option<Store>,
@@ -48,7 +48,7 @@ pub async fn at_site(
     Ok((backed, lacking))
 }
 
-/// Refuses a delta bundle of which something is nowhere, with all that is missing by what needs it.
+/// Rejects a delta bundle with unavailable content, listing everything missing by what needs it.
 pub fn refuse_lacking(inventory: &Inventory, lacking: &[ExpectedContent]) -> Result<(), JobError> {
     if lacking.is_empty() {
         return Ok(());
@@ -66,7 +66,7 @@ pub fn refuse_lacking(inventory: &Inventory, lacking: &[ExpectedContent]) -> Res
         .hint("or export a full bundle on the connected side, without --base"))
 }
 
-/// What needs these contents: a line for each image, component, chart, set of packages and file.
+/// Returns one line for each image, component, chart, package set and file that needs these contents.
 fn owners(inventory: &Inventory, lacking: &[ExpectedContent]) -> Vec<String> {
     let sizes: HashMap<Digest, u64> = lacking.iter().map(|content| (content.sha256, content.size)).collect();
     let mut lines = Vec::new();
@@ -96,13 +96,13 @@ fn owners(inventory: &Inventory, lacking: &[ExpectedContent]) -> Vec<String> {
     lines
 }
 
-/// Of these contents, those that are blobs of images and nothing else.
+/// Returns those of the contents that are used only as image blobs.
 pub fn blobs(inventory: &Inventory, contents: &[ExpectedContent]) -> HashSet<Digest> {
     let entries: HashSet<Digest> = inventory.entries().map(|entry| entry.sha256).collect();
     contents.iter().map(|content| content.sha256).filter(|digest| !entries.contains(digest)).collect()
 }
 
-/// Tells of a base that is named and is not the one that the delta was made for: what counts is that all is there.
+/// Reports a given base that differs from the one the delta was made for. This is not an error as long as all content is available.
 pub fn tell_other_base<State>(bundle: &Bundle<State>, others: &[Digest], events: &Events) {
     if let Some(base) = &bundle.inventory().base
         && !others.is_empty()

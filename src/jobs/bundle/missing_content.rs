@@ -10,8 +10,8 @@ use crate::host::facts::Facts;
 use crate::plan::InstallExtent;
 use crate::plan::suffice::{self, Missing};
 
-/// Refuses a bundle that does not suffice, with everything that it lacks; before a host is known by what the cluster file
-/// says, after by facts.
+/// Rejects an insufficient bundle, listing everything it lacks. Uses the cluster file until the hosts have been inspected, and their facts
+/// afterwards.
 pub fn refuse(
     extent: InstallExtent,
     cluster: &Cluster,
@@ -26,7 +26,7 @@ pub fn refuse(
     verdict(&cluster.path, &suffice::missing(extent, cluster, inventory, arch_of))
 }
 
-/// The error that lists what is missing, if anything is.
+/// Fails with the list of missing content, if there is any.
 pub fn verdict(cluster_file: &Path, missing: &[Missing]) -> Result<(), JobError> {
     let things = match missing.len() {
         0 => return Ok(()),
@@ -39,7 +39,7 @@ pub fn verdict(cluster_file: &Path, missing: &[Missing]) -> Result<(), JobError>
         .hint("add them to the manifest, export again on the connected side, and bring the new bundle to the site"))
 }
 
-/// What is missing, and why it is needed.
+/// Formats a missing item and why it is needed.
 pub fn line(missing: &Missing) -> String {
     format!("{} ({})", missing.what, missing.because)
 }

@@ -1,4 +1,4 @@
-//! The bundle that a job works from, proven.
+//! Opens and verifies the bundle that a job uses.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -18,13 +18,13 @@ use crate::quantity;
 use crate::site::Site;
 use crate::trust::Accepted;
 
-/// Bundles that were named.
+/// The bundles given to a command.
 pub struct GatheredBundles {
-    /// The first of them, which is the one that is used.
+    /// The first bundle, which is the one in use.
     pub bundle: Bundle<Unverified>,
-    /// By whom it is signed, where that was demanded.
+    /// The signer, if a signature was required.
     pub accepted: Option<Accepted>,
-    /// Where those lie that were named behind it.
+    /// The locations of the bundles given after it.
     behind: Vec<BundleLocation>,
 }
 
@@ -33,8 +33,7 @@ pub fn open_bundle(paths: &[PathBuf]) -> Result<Bundle<Unverified>, JobError> {
     Ok(open(paths, &Demand::default(), &event::silent())?.bundle)
 }
 
-/// As [`open_bundle`], if it is signed as demanded: that is looked at before anything else of it is read. Tells of what lies
-/// beside it and was passed over.
+/// Like [`open_bundle`], but checks the required signature before reading anything else. Reports files next to it that were skipped.
 pub fn open(paths: &[PathBuf], demand: &Demand, events: &Events) -> Result<GatheredBundles, JobError> {
     let mut sources = sources(paths, events)?.into_iter();
     let first = sources.next().ok_or_else(|| JobError::new(Kind::Usage, "name a bundle with -a"))?;
@@ -48,7 +47,7 @@ pub fn open(paths: &[PathBuf], demand: &Demand, events: &Events) -> Result<Gathe
 }
 
 impl GatheredBundles {
-    /// The bundles that were named behind the first, upon which that one builds.
+    /// Opens the bundles given after the first, which it builds on.
     pub fn others(&self) -> Result<Vec<Bundle<Unverified>>, JobError> {
         let opened = self.behind.iter().map(|source| Ok(open_source(source, &Demand::default())?.0));
         let others = opened.collect::<Result<Vec<Bundle<Unverified>>, JobError>>()?;
@@ -66,7 +65,7 @@ impl GatheredBundles {
     }
 }
 
-/// The bundles that are in these files and directories. Parts of others that are beside them are told of and left alone.
+/// Finds the bundles in these files and directories. Parts of other bundles next to them are reported and skipped.
 pub fn sources(paths: &[PathBuf], events: &Events) -> Result<Vec<BundleLocation>, JobError> {
     let found =
         parts::find(paths).map_err(|error| JobError::new(Kind::Bundle, error.to_string()).hint(error.hint()))?;
@@ -94,21 +93,21 @@ pub fn open_source(
             JobError::new(Kind::Bundle, error.to_string()).hint("name the bundle from kk artifact export with -a FILE")
         }
     })?;
-    // Parts say themselves how long they are.
+    // Parts record their own length.
     match opened.0.cut_off().filter(|_| matches!(source, BundleLocation::File(_))) {
         Some(cut) => Err(cut_off(opened.0.path(), cut)),
         None => Ok(opened),
     }
 }
 
-/// The one thing that matters of a file that ends too early.
+/// Builds the error for a truncated file, which reports only the truncation.
 fn cut_off(path: &Path, cut: TruncatedBundle) -> JobError {
     let (least, missing) = (if cut.exactly { "" } else { "at least " }, quantity::bytes(cut.missing));
     let message = format!("the bundle {} is truncated: {least}{missing} are missing at its end", path.display());
     JobError::new(Kind::Bundle, message).hint("Copy it again, and check that the medium has enough space.")
 }
 
-/// Parts that are missing or damaged, each by its number.
+/// Builds the error that lists missing or damaged parts by number.
 pub fn incomplete(error: &Incomplete) -> JobError {
     let mut report = JobError::new(Kind::Bundle, error.to_string());
     if !error.missing.is_empty() {
@@ -117,7 +116,7 @@ pub fn incomplete(error: &Incomplete) -> JobError {
     report.hint(format!("write lost parts again on the connected side: {}", error.remedy()))
 }
 
-/// Every bad entry of a bundle, one a line.
+/// Builds the error that lists every bad entry of a bundle, one per line.
 pub fn damaged(error: &VerifyError) -> JobError {
     let report = JobError::new(Kind::Bundle, format!("the bundle {} is damaged", error.path.display()))
         .details(error.parts.iter().map(ToString::to_string))
@@ -131,7 +130,7 @@ pub fn damaged(error: &VerifyError) -> JobError {
     )
 }
 
-/// When a bundle is proven.
+/// When a bundle is verified.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Proof {
     /// Every byte, before any is used.
@@ -140,7 +139,7 @@ pub enum Proof {
     WhileRead,
 }
 
-/// Opens a bundle and proves it; of a delta bundle also that those named behind it hold what it leaves out.
+/// Opens and verifies a bundle. For a delta, also checks that the bundles given after it contain what it omits.
 pub async fn proven_bundle(
     paths: &[PathBuf],
     proof: Proof,
@@ -152,8 +151,8 @@ pub async fn proven_bundle(
     Ok(bundle)
 }
 
-/// Opens a bundle for a site and proves it, and says what was found of its signature. The site's store may hold what a delta bundle leaves
-/// out. Blobs of images may be in its registry too, which is not asked here.
+/// Opens and verifies a bundle for a site, and reports the result of the signature check. The site's store may contain what a delta omits.
+/// Image blobs may also be in its registry, which is not queried here.
 pub async fn bundle_for(
     cluster: &Cluster,
     paths: &[PathBuf],
@@ -170,10 +169,11 @@ pub async fn bundle_for(
     Ok((bundle, approval))
 }
 
-/// Opens a bundle and checks every byte of it, if it is signed as demanded and not older than what the site has: that
-/// comes first. [`AcceptedBundle::record`] keeps what was accepted, once the bundle is put to use.
+/// Opens a bundle and verifies every byte, after checking the required signature and that it is not older than the site's.
+/// [`AcceptedBundle::record`] records the acceptance once the bundle is used.
 ///
-/// What a delta leaves out is read from the site's store, and checked while it is read. [`delta_content::at_site`] finds what is missing.
+/// Content that a delta omits is read from the site's store and verified while it is read. [`delta_content::at_site`] finds what is
+/// missing.
 pub async fn demanded_bundle(
     cluster: &Cluster,
     paths: &[PathBuf],

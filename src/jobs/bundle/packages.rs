@@ -1,4 +1,4 @@
-//! Which packages of the operating system each host gets from the bundle.
+//! Selects the operating system packages that each host gets from the bundle.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -16,13 +16,13 @@ use crate::packages::{PackageSet, bringing};
 use crate::plan::{InstallExtent, preflight};
 use crate::site::Connected;
 
-/// How long a host may take to say what it has installed.
+/// The timeout for listing a host's installed packages.
 const LIMIT: Duration = Duration::from_secs(120);
 
-/// Notes for each host what it lacks and the bundle brings. `asked`: somebody asked for packages; a cluster file that names some does so too.
+/// Records for each host the missing packages that the bundle provides. `asked` means that the user requested packages; listing some in the
+/// cluster file has the same effect.
 ///
-/// # Errors
-/// An operating system of which the bundle has no packages, and packages that are named and not in it.
+/// Fails if the bundle has no packages for a host's operating system, or lacks a listed package.
 pub async fn choose(
     extent: InstallExtent,
     cluster: &Cluster,
@@ -72,7 +72,7 @@ pub async fn choose(
     Ok(())
 }
 
-/// The bundle's packages for such a host. A set for `9` is for 9.4 too, as Red Hat and its kin count.
+/// Returns the bundle's packages for this host's system. A set for `9` also serves 9.4, following Red Hat's versioning.
 fn of_system<'a>(inventory: &'a Inventory, facts: &Facts) -> Option<&'a OsPackages> {
     let release = |version: &str| {
         let rest = facts.os.version.strip_prefix(version);
@@ -91,7 +91,7 @@ fn read(bundle: &Bundle<Verified>, path: &str) -> Result<PackageSet, JobError> {
     PackageSet::read(entry).map_err(|error| broken().because(error))
 }
 
-/// The packages that the cluster file names and the host has not installed.
+/// Returns the packages in the cluster file that are not installed on the host.
 async fn named(
     cluster: &Cluster,
     host: &Host,

@@ -1,4 +1,4 @@
-//! The user's scripts with the files that they need, from beside the cluster file or from the bundle.
+//! The user's scripts and the files they need, from next to the cluster file or from the bundle.
 
 use std::path::Path;
 
@@ -10,7 +10,7 @@ use crate::host::part::BundleFile;
 use crate::install::scripts::{Material, MaterialContent, PreparedScript};
 use crate::plan::Scripts;
 
-/// All scripts of a cluster file but those of addons.
+/// Returns all scripts of a cluster file except those of addons.
 pub fn scripts(cluster: &Cluster, inventory: &Inventory) -> Result<Scripts, JobError> {
     let system = &cluster.spec.system;
     Ok(Scripts {
@@ -20,10 +20,8 @@ pub fn scripts(cluster: &Cluster, inventory: &Inventory) -> Result<Scripts, JobE
     })
 }
 
-/// These scripts. `whose` tells them apart from others: `postInstall`, `shop-preInstall`.
-///
-/// # Errors
-/// A file is neither beside the cluster file nor in the bundle, or is too large for an upload from here.
+/// Prepares these scripts. `whose` distinguishes them from others: `postInstall`, `shop-preInstall`. Fails if a file is neither next to the
+/// cluster file nor in the bundle, or is too large to upload from this machine.
 pub fn prepared(
     cluster: &Cluster,
     inventory: &Inventory,

@@ -1,4 +1,4 @@
-//! A bundle as what a run brings to hosts and to their registry.
+//! Makes a bundle the source of the content that a run delivers to hosts and their registry.
 
 use std::io::{self, Read};
 use std::sync::Arc;
@@ -9,7 +9,7 @@ use crate::jobs::registry::{push, tasks};
 use crate::run::ContentSource;
 use crate::site::Connected;
 
-/// For a run on a site that one is connected to.
+/// Returns the supplies for a run on a connected site.
 pub fn supplies(bundle: &Arc<Bundle<Verified>>, connected: &Connected) -> Supplies {
     Supplies {
         store: Arc::new(BundleStore(bundle.clone())),
@@ -18,7 +18,7 @@ pub fn supplies(bundle: &Arc<Bundle<Verified>>, connected: &Connected) -> Suppli
     }
 }
 
-/// For a run that works in the registry and brings nothing.
+/// Returns the supplies for a run that uses the registry but delivers no content.
 pub fn without_bundle(connected: &Connected) -> Supplies {
     Supplies { registry: tasks::function(connected.hosts.clone()), ..Supplies::none() }
 }

@@ -1,4 +1,4 @@
-//! `kk certs check-expiration`: every certificate there is, and how long it is valid. Changes nothing.
+//! `kk certs check-expiration`: lists all certificates and their expiry. Read-only.
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -12,15 +12,15 @@ use crate::files;
 use crate::plan::expiry::{self, Expiry};
 use crate::site::{ConnectOptions, Site};
 
-/// What the command was asked to do.
+/// The options of `kk certs check-expiration`.
 pub struct CheckCertsOptions {
     pub cluster_file: PathBuf,
-    /// What ends within this time is told of.
+    /// Report certificates that expire within this time.
     pub within: Duration,
     pub connect: ConnectOptions,
 }
 
-/// Looks at the hosts that can be reached; the others are told of.
+/// Checks the reachable hosts, and reports the unreachable ones.
 pub async fn run(options: &CheckCertsOptions, events: &Events) -> Result<Expiry, JobError> {
     let cluster = files::cluster(&options.cluster_file)?;
     let site = Site::of_cluster(&cluster)?;
@@ -31,7 +31,7 @@ pub async fn run(options: &CheckCertsOptions, events: &Events) -> Result<Expiry,
     Ok(expiry::expiry(&cluster.name, site_certificates::own(&cluster, &site), &hosts, now, within))
 }
 
-/// What makes a monitoring system speak up: something expires, or could not be looked at.
+/// Fails if a certificate is expiring or could not be checked, so that a monitoring system can alert.
 pub fn verdict(found: &Expiry, cluster_file: &std::path::Path) -> Result<(), JobError> {
     let (expired, expiring) = found.count();
     let days = found.within / 86_400;

@@ -1,4 +1,4 @@
-//! `kk certs …`: how long certificates are valid, and new ones.
+//! `kk certs …`: certificate expiry and renewal.
 
 pub mod check;
 pub mod renew;

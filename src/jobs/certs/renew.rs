@@ -1,4 +1,4 @@
-//! `kk certs renew`: new certificates, also where the old ones have run out.
+//! `kk certs renew`: renews certificates, including expired ones.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -21,14 +21,14 @@ use crate::run::Command;
 use crate::site::{Connected, NewKeys, Site, supplied_certificates};
 use crate::{files, say};
 
-/// What the command was asked to do.
+/// The options of `kk certs renew`.
 pub struct RenewCertsOptions {
     pub cluster_file: PathBuf,
-    /// What ends within this time is renewed.
+    /// Renew certificates that expire within this time.
     pub within: Duration,
-    /// Everything is renewed, however long it is still valid.
+    /// Renew all certificates, regardless of expiry.
     pub all: bool,
-    /// Only these; all where it is empty.
+    /// Only these certificates; empty means all.
     pub only: BTreeSet<CertificateName>,
 }
 
@@ -57,7 +57,7 @@ pub async fn run(driver: &Driver, options: &RenewCertsOptions) -> Result<Expiry,
     Ok(after)
 }
 
-/// The certificates that are looked after. That of the registry is left alone where the cluster file brings it.
+/// Returns the selected certificates. The registry's is excluded if the cluster file supplies it.
 fn wanted(
     options: &RenewCertsOptions,
     cluster: &Cluster,
@@ -77,7 +77,7 @@ fn wanted(
     Ok(left)
 }
 
-/// All certificates as they are.
+/// The current state of all certificates.
 struct FoundCertificates {
     hosts: Vec<expiry::HostCertificates>,
     expiry: Expiry,
@@ -114,7 +114,7 @@ fn make_plan(
     plan::renew(&renewal, kubeconfig).map_err(fail)
 }
 
-/// What will happen, by name.
+/// Builds the confirmation prompt, which names the certificates to renew.
 fn question(
     cluster: &Cluster,
     found: &Expiry,
@@ -152,7 +152,7 @@ fn question(
     }
 }
 
-/// What was renewed must be valid, and used. What cannot be told from here was seen to on the hosts.
+/// Checks that the renewed certificates are valid and in use. What cannot be checked from here was checked on the hosts.
 fn refuse_leftovers(after: &Expiry, names: &BTreeSet<CertificateName>) -> Result<(), JobError> {
     let named = |name: &str| names.iter().any(|one| one.as_str() == name);
     let mut left: Vec<String> = Vec::new();
@@ -161,7 +161,7 @@ fn refuse_leftovers(after: &Expiry, names: &BTreeSet<CertificateName>) -> Result
             left.push(format!("{}: {} is not valid", row.place(), row.file));
         }
     }
-    // Whether a program runs was waited for on the hosts; one that starts again just now is no trouble.
+    // The steps already waited for the services on the hosts, so one that is restarting right now is not a problem.
     let older = [CertificateUse::BeganBefore, CertificateUse::OtherShown];
     for row in after.unused().into_iter().filter(|row| older.contains(&row.used) && named(&row.name)) {
         left.push(format!("{}: the running service does not use {}", row.place(), row.file));
@@ -172,10 +172,10 @@ fn refuse_leftovers(after: &Expiry, names: &BTreeSet<CertificateName>) -> Result
     Err(JobError::new(Kind::Host, "the certificates were renewed, but some are not in use").details(left))
 }
 
-/// What ends within so many seconds is told of where nobody says otherwise: 30 days.
+/// The default warning period before expiry, in seconds: 30 days.
 pub const DEFAULT_WITHIN: i64 = 30 * 86_400;
 
-/// New pairs for the kubelets that are due.
+/// Issues new pairs for the kubelets that are due.
 pub fn kubelets(keys: &Keys, due: &BTreeMap<String, Vec<DueCertificate>>) -> Result<BTreeMap<String, Pair>, JobError> {
     let mut kubelets = BTreeMap::new();
     for (host, due) in due {
@@ -189,18 +189,15 @@ pub fn kubelets(keys: &Keys, due: &BTreeMap<String, Vec<DueCertificate>>) -> Res
     Ok(kubelets)
 }
 
-/// Now, as kubelets write it into names of files.
+/// Returns the current time in the kubelet's file name format.
 pub fn stamp() -> Result<String, JobError> {
     OffsetDateTime::now_utc()
         .format(format_description!("[year]-[month]-[day]-[hour]-[minute]-[second]"))
         .map_err(|source| JobError::internal("cannot write the time", source))
 }
 
-/// What is recreated on hosts: of the certificates that are `asked` for those that are `old`. What the operator keeps is
-/// placed as it is kept.
-///
-/// # Errors
-/// Those that are asked for and cannot be read, a line each.
+/// Returns the certificates to reissue on hosts: those selected by `asked` that are `old`. Certificates stored by the operator are copied
+/// as stored. Fails with one line per selected certificate that cannot be read.
 pub fn due(
     hosts: &[expiry::HostCertificates],
     asked: impl Fn(CertificateName) -> bool,

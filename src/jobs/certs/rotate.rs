@@ -1,4 +1,4 @@
-//! `kk certs rotate-ca`: new authorities in the place of those that a site has, while it works.
+//! `kk certs rotate-ca`: replaces a site's CAs while the cluster keeps running.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -25,12 +25,12 @@ use crate::{files, say};
 const PAUSED: &str = "all hosts trust the new CA; restart everything that talks to the API server, then run the same \
                       command again";
 
-/// What the command was asked to do.
+/// The options of `kk certs rotate-ca`.
 pub struct RotateCaOptions {
     pub cluster_file: PathBuf,
-    /// Only these; all of the site's where it is empty.
+    /// Only these CAs; empty means all of the site's.
     pub only: BTreeSet<Authority>,
-    /// Pods that are not the cluster's own are left alone, and the command ends when all hosts trust the new authority.
+    /// Do not restart pods outside the system namespaces, and stop once all hosts trust the new CA.
     pub leave_workloads: bool,
 }
 
@@ -63,7 +63,7 @@ pub async fn run(driver: &Driver, options: &RotateCaOptions) -> Result<Option<Ex
         site.clear_rotation(&rotation)?;
     }
     loop {
-        // Kept before any host gets it.
+        // Store the keys before any host gets them.
         let keys = site.rotated_keys(&cluster, &rotation, NewKeys::Keep)?;
         events.emit(Event::Note { message: title(rotation.pass).into() });
         let plan = work.plan(&rotation, &keys, &seen)?;
@@ -76,7 +76,7 @@ pub async fn run(driver: &Driver, options: &RotateCaOptions) -> Result<Option<Ex
             None => break,
         }
         if passed == Pass::Trust && options.leave_workloads && rotation.authorities.contains(&Authority::KubernetesCa) {
-            // Said before the next pass can begin.
+            // Report the pause before the next pass can begin.
             events.emit(Event::Note { message: PAUSED.into() });
             site.rotated_keys(&cluster, &rotation, NewKeys::Keep)?;
             return Ok(None);
@@ -89,7 +89,7 @@ pub async fn run(driver: &Driver, options: &RotateCaOptions) -> Result<Option<Ex
     Ok(Some(after))
 }
 
-/// The rotation that is under way, or the one that is asked for.
+/// Returns the rotation in progress, or else the requested one.
 fn wanted(options: &RotateCaOptions, cluster: &Cluster, under_way: Option<&Rotation>) -> Result<Rotation, JobError> {
     let mut asked = options.only.clone();
     if let Some(rotation) = under_way {
@@ -122,12 +122,12 @@ struct RotationWork<'a> {
 }
 
 impl RotationWork<'_> {
-    /// What is on the hosts. One look serves the end of a pass and the plan of the next one.
+    /// Inspects the hosts' certificates. One inspection serves both to check a pass and to plan the next.
     async fn look(&self) -> Vec<expiry::HostCertificates> {
         site_certificates::hosts(self.cluster, &self.connected.hosts, &BTreeMap::new(), &self.connected.connect).await
     }
 
-    /// What makes the pass hold, from what is on the hosts.
+    /// Plans the pass from the hosts' current certificates.
     fn plan(&self, rotation: &Rotation, keys: &Keys, seen: &[expiry::HostCertificates]) -> Result<Plan, JobError> {
         let (names, due) = (rotation.names(), due(rotation, keys, seen)?);
         let kubelets = renew::kubelets(keys, &due)?;
@@ -147,7 +147,7 @@ impl RotationWork<'_> {
     }
 }
 
-/// A rotation goes through all hosts, so all have to be of the cluster before it begins: from then on none can join.
+/// Requires all hosts to have joined: a rotation covers all hosts, and none can join once it has started.
 fn refuse_half_made(cluster: &Cluster, seen: &[expiry::HostCertificates]) -> Result<(), JobError> {
     let nodes: BTreeSet<&str> = cluster.nodes().iter().map(|host| host.name.as_str()).collect();
     let joined =
@@ -163,8 +163,7 @@ fn refuse_half_made(cluster: &Cluster, seen: &[expiry::HostCertificates]) -> Res
         .hint("add them with kk add nodes, or remove them from the cluster file until the rotation is complete"))
 }
 
-/// What another authority has signed than the one that signs in this pass; what the operator keeps is placed as it is
-/// kept.
+/// Returns the certificates not signed by this pass's signing CA. Certificates stored by the operator are copied as stored.
 fn due(
     rotation: &Rotation,
     keys: &Keys,
@@ -190,8 +189,8 @@ fn due(
     })
 }
 
-/// Before the next pass, nothing may be left of what this one does away with: a kubelet may have had its certificate
-/// renewed by a controller manager that had not begun again yet.
+/// Checks that nothing this pass replaces remains before the next pass starts. A controller manager that had not restarted yet may have
+/// renewed a kubelet's certificate.
 fn refuse_leftovers(rotation: &Rotation, keys: &Keys, seen: &[expiry::HostCertificates]) -> Result<(), JobError> {
     let due = due(rotation, keys, seen)?;
     if due.is_empty() {
@@ -211,7 +210,7 @@ fn title(pass: Pass) -> &'static str {
     }
 }
 
-/// What will happen.
+/// Builds the confirmation prompt.
 fn question(cluster: &Cluster, rotation: &Rotation, goes_on: bool, leave_workloads: bool) -> String {
     let names: Vec<&str> = rotation.authorities.iter().map(|authority| authority.as_str()).collect();
     let (name, list) = (&cluster.name, names.join(", "));

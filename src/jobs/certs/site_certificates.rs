@@ -1,4 +1,4 @@
-//! Looking at all certificates of a site: files of the operator's machine and of hosts, and what ports show.
+//! Inspects all certificates of a site: files on the operator's machine and on hosts, and those presented on ports.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -17,14 +17,14 @@ use crate::install::{concerns, registry};
 use crate::plan::expiry::{self, OwnCertificate};
 use crate::site::{ConnectOptions, Hosts, Site, reason};
 
-/// How long a host may take to print its certificates.
+/// The timeout for a host to print its certificates.
 const LIMIT: Duration = Duration::from_secs(60);
-/// How long a port may take to show its certificate. Where a packet filter swallows the question, files must do.
+/// The timeout for a port to present its certificate. If a firewall drops the connection, only the files are checked.
 const SHOWN: Duration = Duration::from_secs(3);
 /// Port of kubelets (Kubernetes, "Ports and Protocols").
 const KUBELET: u16 = 10250;
 
-/// The site's authorities and the certificate of the operator's kubeconfig.
+/// Returns the site's CAs and the certificate in the operator's kubeconfig.
 pub fn own(cluster: &Cluster, site: &Site) -> Vec<OwnCertificate> {
     let mut authorities = vec!["kubernetes-ca", "front-proxy-ca", "etcd-ca"];
     if !cluster.registry_hosts().is_empty() {
@@ -57,7 +57,7 @@ fn embedded(path: &Path) -> Result<Certificate, String> {
     }
 }
 
-/// What is found on the hosts, in the order of the cluster file.
+/// Returns the certificates on the hosts, in cluster file order.
 pub async fn hosts(
     cluster: &Cluster,
     sessions: &Hosts,
@@ -88,7 +88,7 @@ async fn seen(machine: &dyn Machine, script: &Script) -> Result<SeenCertificates
     parse_look(&concerns::certificates(), &output.stdout).map_err(|error| error.to_string())
 }
 
-/// What the host's ports show. The operator's machine may not reach all of them.
+/// Returns the certificates presented on the host's ports. The operator's machine may not reach all of them.
 async fn ports(cluster: &Cluster, host: &Host, machine: &dyn Machine) -> BTreeMap<CertificateName, Vec<Certificate>> {
     let is = |role| cluster.has_role(&host.name, role);
     let mut asked = Vec::new();

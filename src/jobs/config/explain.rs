@@ -16,13 +16,13 @@ pub struct Explained {
     pub kind: &'static str,
     #[serde(flatten)]
     pub field: YamlField,
-    /// What a change of it does to a running cluster, where kk acts on the field.
+    /// The effect of changing the field on a running cluster, if kk uses the field.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub after_change: Option<String>,
 }
 
-/// The field at a path such as `spec.network.calico`. `cluster.`, `manifest.` or `application.` before it names the kind;
-/// without, they are looked into in this order.
+/// Explains the field at a path such as `spec.network.calico`. A `cluster.`, `manifest.` or `application.` prefix selects the kind; without
+/// one, the kinds are searched in this order.
 pub fn run(path: &str) -> Result<Explained, JobError> {
     let kinds = [
         ("Cluster", view::cluster_schema()),
@@ -48,7 +48,7 @@ pub fn run(path: &str) -> Result<Explained, JobError> {
     Err(no_such_field(&unknown))
 }
 
-/// What becomes of the field, by the row of the concern that it belongs to.
+/// Describes the effect of changing the field, from its row in its concern.
 fn after_change(path: &str) -> Option<String> {
     let row = concerns::all().flat_map(|concern| concern.fields).find(|row| row.path == path)?;
     let text = match row.change {
@@ -59,14 +59,14 @@ fn after_change(path: &str) -> Option<String> {
     Some(text.replace('`', ""))
 }
 
-/// Says where the path ends, in the file that it leads into furthest, and where the field may be.
+/// Builds the error for an unknown path: where it stops matching in the best-matching file, and similar fields.
 fn no_such_field(unknown: &[(&str, Unknown)]) -> JobError {
     let Some((kind, furthest)) = unknown.iter().rev().max_by_key(|(_, one)| one.parent.len()) else {
         return JobError::new(Kind::Usage, "there is no such field");
     };
     let parent = if furthest.parent.is_empty() { format!("the {kind} file") } else { furthest.parent.clone() };
     let mut error = JobError::new(Kind::Usage, format!("{parent} has no field {:?}", furthest.name));
-    // Fields of that very name, if any file has one; else those that are spelled like it.
+    // Suggest fields with exactly this name, if any file has one; otherwise those with a similar spelling.
     let exact = |one: &Unknown, near: &str| near.rsplit('.').next() == Some(one.name.as_str());
     let any_exact = unknown.iter().any(|(_, one)| one.near.iter().any(|near| exact(one, near)));
     for (kind, one) in unknown {
@@ -87,7 +87,7 @@ mod tests {
     use super::*;
     use crate::language::fields::built_in;
 
-    /// All texts of a field and of those below it.
+    /// Collects all texts of a field and its descendants.
     fn texts(field: &YamlField, found: &mut BTreeSet<String>) {
         found.insert(field.meaning.clone());
         found.extend(field.choices.iter().map(|choice| choice.meaning.clone()));
@@ -102,7 +102,7 @@ mod tests {
         }
         let changes = concerns::all().flat_map(|concern| concern.fields).filter_map(|row| match row.change {
             FieldChange::Followed(text) | FieldChange::Elsewhere(text) => Some(text.replace('`', "")),
-            // Errors say the same: see `messages.zh.yaml`.
+            // Error messages use the same texts: see `messages.zh.yaml`.
             FieldChange::Fixed(_) => None,
         });
         wanted.extend(changes);

@@ -1,4 +1,4 @@
-//! `kk config template`: the built-in templates, to read and to start one's own from.
+//! `kk config template`: prints the built-in templates, as a reference and a starting point for overrides.
 
 use crate::error::{JobError, Kind};
 use crate::install::concerns::built_in_templates;

@@ -16,8 +16,7 @@ use crate::yaml::{self, LoadError, ParsedFile};
 pub struct ShownFile {
     /// YAML with every default filled in and every secret hidden.
     pub text: String,
-    /// A sentence for each setting that an installation would refuse, and for each field that the file leaves out and whose default
-    /// is another one with KubeKey 3.
+    /// One sentence for each setting that an installation would reject, and for each omitted field whose default differs from KubeKey 3.
     pub notes: Vec<String>,
 }
 
@@ -47,7 +46,7 @@ pub fn run(path: &Path) -> Result<ShownFile, JobError> {
     shown.map_err(|source| JobError::new(Kind::Internal, "cannot show the file").because(source))
 }
 
-/// What somebody who comes from KubeKey may not expect of a file. Fields of hosts are passed over: kk asks each host.
+/// Returns notes on defaults that may surprise KubeKey users. Host fields are skipped, because kk queries each host.
 fn unlike_kubekey(source: &ParsedFile, filled: &Value) -> Vec<String> {
     let mut notes = Vec::new();
     for difference in DIFFERENCES {

@@ -13,14 +13,14 @@ use crate::event::{Event, Events};
 use crate::{language, printable, yaml};
 
 const SAMPLE: &str = include_str!("../../../manifests/samples/new-application.yaml");
-/// Entries of a directory beside the Compose file that are looked at.
+/// The maximum number of entries read from a directory next to the Compose file.
 const MOST_ENTRIES: usize = 1000;
 
 pub fn sample(name: Option<&str>) -> String {
     SAMPLE.replacen("{name: shop}", &format!("{{name: {}}}", compose::dns_name(name.unwrap_or("shop"))), 1)
 }
 
-/// The text of the Application that is to be written to `output`. What is left to do is at its top, and among the events.
+/// Returns the text of the Application for `output`. Remaining manual steps are listed at its top and emitted as events.
 pub fn from_compose(path: &Path, name: Option<&str>, output: &Path, events: &Events) -> Result<String, JobError> {
     let failed = || JobError::new(Kind::File, format!("the Compose file {} cannot be read", path.display()));
     let text = disk::read_text(path, DocumentKind::Objects).map_err(|error| failed().because(error))?;

@@ -1,4 +1,4 @@
-//! Whether the `kk` that a bundle carries can start inside the air gap: on hosts of its architecture, and in an image that has nothing else.
+//! Checks that the bundled `kk` can start inside the air gap: on hosts of its architecture, and in an otherwise empty image.
 
 use std::io::{Read, Seek};
 
@@ -12,13 +12,14 @@ use crate::disk;
 /// Why a file would not start there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Misfit {
-    /// It is for another architecture or system, or no program.
+    /// The file is for another architecture or system, or is not an executable.
     Foreign,
-    /// It asks for a dynamic linker, as what Cargo builds for its default target does.
+    /// The file needs a dynamic linker, like builds for Cargo's default target.
     Dynamic,
 }
 
-/// A warning for each file of this machine that is packed as `kk` and would not start. Many clusters never start it, so none is refused.
+/// Returns a warning for each local file that is packed as `kk` and would not start. This is not an error, because many clusters never run
+/// it.
 pub(super) fn warnings(components: &[WantedComponent]) -> impl Iterator<Item = String> {
     components.iter().filter(|component| component.name == NAME).filter_map(|component| {
         let (path, arch) = (component.local.as_ref()?, &component.arch);
@@ -54,7 +55,7 @@ mod tests {
     use super::*;
     use crate::host::local::own_arch;
 
-    /// The header of a 64-bit program and of its one segment (System V ABI, "ELF Header").
+    /// Builds the header of a 64-bit executable with one segment (System V ABI, "ELF Header").
     fn program(machine: u16, segment: u32) -> Cursor<Vec<u8>> {
         let mut bytes = vec![0; 64 + 56];
         bytes[..7].copy_from_slice(b"\x7fELF\x02\x01\x01");
@@ -67,7 +68,7 @@ mod tests {
     #[test]
     fn only_a_static_program_of_the_architecture_fits() {
         assert_eq!(misfit(program(abi::EM_X86_64, abi::PT_LOAD), "amd64"), None);
-        // A static program that may lie at any address has this segment too.
+        // A static position-independent executable has this segment too.
         assert_eq!(misfit(program(abi::EM_AARCH64, abi::PT_DYNAMIC), "arm64"), None);
         assert_eq!(misfit(program(abi::EM_X86_64, abi::PT_LOAD), "arm64"), Some(Misfit::Foreign));
         assert_eq!(misfit(Cursor::new(b"#!/bin/sh\n"), "amd64"), Some(Misfit::Foreign));

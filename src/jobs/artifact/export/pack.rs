@@ -1,4 +1,4 @@
-//! What was assembled becomes a bundle.
+//! Writes the assembled contents as a bundle.
 
 use std::collections::HashMap;
 use std::io;
@@ -17,12 +17,12 @@ use crate::error::{JobError, Kind};
 use crate::event::Events;
 use crate::fetch::{Cached, StoredFormat, UnfinishedBundle, staging};
 
-/// Bytes before the content of an entry.
+/// The size of an entry's header in bytes.
 const HEADER: u64 = 512;
 
-/// Why a bundle was not made.
+/// Why a bundle was not written.
 pub(super) enum PackError {
-    /// Something in the cache is no longer what it was; it is forgotten, so that it can be fetched again. A sentence.
+    /// A cached file was corrupt and has been evicted, so that it can be fetched again. Contains the message.
     Changed(String),
     Error(JobError),
 }
@@ -43,8 +43,7 @@ impl From<PackError> for JobError {
     }
 }
 
-/// Writes the bundle, with this `bundle.sig` where there is one, on a thread of its own. What is staged is given up as it is
-/// written.
+/// Writes the bundle on its own thread, with this `bundle.sig` if given. Staged files are released as they are written.
 pub(super) async fn pack(
     assembled: Assembled,
     output: &BundleOutput,
@@ -89,7 +88,7 @@ pub(super) async fn pack(
     writing.await.map_err(|error| JobError::internal("the bundle cannot be written", error))?
 }
 
-/// Writes what a bundle in the cache lacks, and gives it the name of the output too. `None` where its content lies at other places.
+/// Completes a bundle in the cache and links it to the output name. `None` if its contents are at other offsets.
 fn complete(
     bundle: &UnfinishedBundle,
     output: &Path,
@@ -107,36 +106,36 @@ fn complete(
     Ok(written)
 }
 
-/// Waits until the medium has all of it.
+/// Syncs the output to its medium.
 pub(super) async fn flush(output: &Path) -> Result<(), JobError> {
     let path = output.to_owned();
     let flushing = tokio::task::spawn_blocking(move || bundle::write::flush(&path).map_err(|error| failure(&error)));
     flushing.await.map_err(|error| JobError::internal("the bundle cannot be flushed to its medium", error))?
 }
 
-/// Hands out what was assembled.
+/// Supplies the assembled contents to the writer.
 struct Supplier<'a> {
     assembled: &'a Assembled,
     interrupt: &'a Interrupt,
     format: ArchiveFormat,
-    /// Of each file whose room is given up as it is written: how far that went.
+    /// The progress of each file whose disk space is released as it is written.
     given_up: Option<Mutex<HashMap<Digest, ReleasedBytes>>>,
     /// The file that becomes the bundle, if there is one.
     bundle: Option<&'a UnfinishedBundle>,
 }
 
-/// How much of a file was given up.
+/// How much of a file has been released.
 #[derive(Default)]
 struct ReleasedBytes {
-    /// Bytes whose room is free.
+    /// The number of bytes freed on disk.
     bytes: u64,
-    /// Of a file of frames: frames that are in the bundle, and where they end.
+    /// For a framed file: the number of frames already in the bundle, and their end offset.
     frames: u64,
     end: u64,
 }
 
 impl ReleasedBytes {
-    /// Goes on to where the frames end that hold the first `run` bytes of an entry.
+    /// Advances to the end of the frames that contain the first `run` bytes of an entry.
     fn pass_frames(&mut self, cached: &Cached, format: ArchiveFormat, run: u64) -> io::Result<()> {
         let file = disk::open(&cached.path)?;
         while (self.frames + 1) * RUN <= run {
@@ -191,7 +190,7 @@ impl WriteWatcher for Supplier<'_> {
         let Some(given_up) = &self.given_up else { return };
         let stored = layout::is_stored(self.format, &member.path, member.media_type());
         let Ok(cached) = self.cached(member) else { return };
-        // What is needed again, or could not be put back from the bundle, stays until all is written.
+        // Keep files that are needed again, or could not be recovered from the bundle, until everything is written.
         if self.assembled.uses(&member.sha256) != 1 || stored != (cached.form == StoredFormat::Plain) {
             return;
         }
@@ -203,14 +202,14 @@ impl WriteWatcher for Supplier<'_> {
         let given = given_up.entry(member.sha256).or_default();
         let count = match stored {
             true => run.saturating_sub(HEADER),
-            // Where the frames cannot be passed, the file stays until it is given up as a whole.
+            // If the frames cannot be skipped, the file is kept until it is released as a whole.
             false => given.pass_frames(cached, self.format, run).map_or(0, |()| given.end),
         };
         given.bytes = staging::give_up(cached, given.bytes, count);
     }
 }
 
-/// Whether a source has other bytes than it had.
+/// Whether the error means that a source's content has changed.
 fn is_change(error: &WriteError) -> bool {
     match error {
         WriteError::Content { .. } | WriteError::Size { .. } => true,

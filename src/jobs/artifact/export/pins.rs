@@ -15,16 +15,16 @@ use crate::manifest::{ManifestFile, ManifestImage};
 use crate::preset;
 
 const ARCHES: [&str; 2] = ["amd64", "arm64"];
-/// The addon whose makers no longer offer it for download.
+/// The addon that upstream no longer offers for download.
 const UNPUBLISHED: &str = "kubesphere";
 
-/// What was found, each for every architecture.
+/// The pins that were found, each for every architecture.
 #[derive(Debug, Serialize)]
 pub struct CheckedPins {
     pub components: usize,
     pub images: usize,
     pub charts: usize,
-    /// Addons whose makers publish them no more.
+    /// Addons that upstream no longer publishes.
     pub skipped: Vec<String>,
 }
 
@@ -65,7 +65,7 @@ pub async fn check(inputs: &ExportInputs, events: &Events) -> Result<CheckedPins
     Ok(CheckedPins { components: found.components.len(), images: found.images.len(), charts, skipped })
 }
 
-/// Names and versions of components, and images: of every release that `kk` installs, and of every choice.
+/// Returns the pinned components (name and version) and images, for every release and option that `kk` installs.
 fn pinned(catalog: &Catalog) -> (BTreeSet<(String, String)>, BTreeSet<String>) {
     let (mut versions, mut images) = (BTreeSet::new(), BTreeSet::new());
     for (release, defaults) in catalog.releases().into_iter().filter_map(|one| Some((one, catalog.defaults(one)?))) {

@@ -1,4 +1,4 @@
-//! What every job on the connected side starts from: the manifest, what it asks for, whom to ask, the cache and the output.
+//! The common setup of jobs on the connected side: the manifest, its requested content, the clients, the cache and the output.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -25,47 +25,47 @@ use crate::fetch::{Cache, DownloadClient, Retry, staging};
 use crate::files;
 use crate::manifest::Lock;
 
-/// What a job on the connected side is told.
+/// The inputs of a job on the connected side.
 #[derive(Clone, Debug)]
 pub struct ExportInputs {
     pub manifest: PathBuf,
-    /// Downloads at once.
+    /// The number of parallel downloads.
     pub concurrency: usize,
-    /// Texts of mirror rules; see [`MirrorRules`].
+    /// The unparsed mirror rules; see [`MirrorRules`].
     pub mirrors: Vec<String>,
-    /// Resolve everything again, whatever the lock says.
+    /// Resolve everything again, ignoring the lock.
     pub update_lock: bool,
-    /// In place of the built-in catalog.
+    /// Overrides the built-in catalog.
     pub catalog: Option<PathBuf>,
-    /// Executables of `kk` to carry, by architecture.
+    /// The `kk` executables to bundle, by architecture.
     pub executables: BTreeMap<String, PathBuf>,
-    /// In place of the user's cache directory.
+    /// Overrides the user's cache directory.
     pub cache: Option<PathBuf>,
 }
 
-/// Everything that is needed to ask and to fetch.
+/// Everything needed to resolve and fetch.
 pub(super) struct PreparedExport {
     pub source: ManifestSource,
     pub wanted: WantedContent,
     pub cache: Arc<Cache>,
     pub lock_path: PathBuf,
-    /// The lock beside the manifest, unless it is to be recreated.
+    /// The lock next to the manifest, unless it is being recreated.
     pub previous: Option<Lock>,
-    /// What the receiving site has.
+    /// The content that the receiving site already has.
     pub base: Option<DeltaBase>,
     /// The images that must be signed, with the keys for them.
     pub required: Vec<Required>,
     registries: Registries,
     client: DownloadClient,
     concurrency: usize,
-    /// What is fetched takes the form that it has in a bundle of this format.
+    /// Store downloads in the form that they have in a bundle of this format.
     staged: Option<ArchiveFormat>,
     pub interrupt: Interrupt,
     pub events: Events,
 }
 
 impl PreparedExport {
-    /// Reads what there is; `output` is the bundle that is to be written, if one is. Ends with Ctrl-C from now on.
+    /// Reads the inputs; `output` is the bundle to write, if any. Starts handling Ctrl-C.
     pub async fn of(
         inputs: &ExportInputs,
         base: &[PathBuf],
@@ -79,7 +79,7 @@ impl PreparedExport {
         Self::with(source, inputs, base, output, events).await
     }
 
-    /// Starts from a manifest that was read, or from a part of one; else as [`Self::of`].
+    /// Like [`Self::of`], but starts from an already parsed manifest or a part of one.
     pub async fn with(
         source: ManifestSource,
         inputs: &ExportInputs,
@@ -124,14 +124,14 @@ impl PreparedExport {
         })
     }
 
-    /// What is to be fetched, as far as this lock says, and upstream for the rest.
+    /// Resolves what to fetch, from this lock where possible and from upstream otherwise.
     pub async fn resolve(&self, lock: Option<&Lock>) -> Result<Resolution, JobError> {
         self.resolve_all(&self.wanted, lock).await
     }
 
-    /// What is to be fetched of `wanted`, which may be something else than the manifest asks for.
+    /// Resolves `wanted`, which may differ from what the manifest requests.
     pub async fn resolve_all(&self, wanted: &WantedContent, lock: Option<&Lock>) -> Result<Resolution, JobError> {
-        // Indexes of chart repositories are long, and let go when all is resolved.
+        // Chart repository indexes are large, so they are dropped after resolution.
         let charts = Charts::default();
         let own = self.source.addons.iter().filter(|(_, addon)| addon.chart.repo.is_empty());
         let resolver = Resolver {
@@ -151,18 +151,18 @@ impl PreparedExport {
         self.race("resolve", "Resolve versions and tags", resolver.resolve(wanted)).await
     }
 
-    /// All of a resolution into the cache, large contents into a bundle that is there.
+    /// Fetches a resolution into the cache, and large contents directly into `placed`, if given.
     pub async fn fetch(&self, resolution: Resolution, placed: Option<&PlacedBundle>) -> Result<Fetched, JobError> {
         let fetcher = Fetcher { placed, ..self.fetcher(&self.events) };
         self.race("download", "Download components and images", fetcher.fetch(resolution)).await
     }
 
-    /// The lock of a resolution; of its bytes, only those come that nothing else tells the digest and size of.
+    /// Returns the lock for a resolution, downloading only items whose digest and size are unknown.
     pub async fn lock(&self, resolution: Resolution) -> Result<Lock, JobError> {
         self.race("find-digests", "Read digests and sizes", self.fetcher(&self.events).lock(resolution)).await
     }
 
-    /// A phase that Ctrl-C ends.
+    /// Runs a phase that Ctrl-C aborts.
     async fn race<T>(
         &self,
         name: &str,
@@ -172,7 +172,7 @@ impl PreparedExport {
         self.interrupt.race(phase(name, title, &self.events, work)).await
     }
 
-    /// Fetches what resolutions name.
+    /// Returns the fetcher for resolutions.
     pub fn fetcher<'a>(&'a self, events: &'a Events) -> Fetcher<'a> {
         Fetcher {
             client: &self.client,
@@ -189,16 +189,16 @@ impl PreparedExport {
     }
 }
 
-/// The bundle that is to be written.
+/// The bundle to write.
 #[derive(Clone, Debug)]
 pub(super) struct BundleOutput {
     pub path: PathBuf,
     pub format: ArchiveFormat,
-    /// There is no cache: what is fetched is beside the output, as it will be in the bundle, until it is packed.
+    /// There is no cache: downloads are staged next to the output, in their bundle form, until they are packed.
     pub staged: bool,
 }
 
-/// Where the bundle is written to; it does not replace another file unasked.
+/// Determines the output path. An existing file is replaced only on request.
 pub(super) fn find_output(options: &ExportOptions) -> Result<BundleOutput, JobError> {
     let format =
         ArchiveFormat::of_name(&options.output).map_err(|error| JobError::new(Kind::Usage, error.to_string()))?;
@@ -213,7 +213,7 @@ pub(super) fn find_output(options: &ExportOptions) -> Result<BundleOutput, JobEr
     Ok(BundleOutput { path, format, staged: options.no_cache })
 }
 
-/// A cluster file for which no bundle would do is refused before anything is downloaded.
+/// Rejects a cluster file that no bundle could satisfy, before anything is downloaded.
 pub(super) fn refuse_cluster_file(options: &ExportOptions) -> Result<(), JobError> {
     let Some(path) = &options.cluster_file else { return Ok(()) };
     files::refuse_unsupported(&files::cluster(path)?)
@@ -230,7 +230,7 @@ pub(super) fn read_catalog(inputs: &ExportInputs) -> Result<Catalog, JobError> {
     Catalog::parse(&text).map_err(wrong(format!("the catalog {} cannot be used", path.display())))
 }
 
-/// The user's rules, and below them those of the zone that `KKZONE` names.
+/// Returns the user's rules, followed by those of the zone in `KKZONE`.
 fn mirror_rules(own: &[String], catalog: &Catalog, events: &Events) -> Result<MirrorRules, JobError> {
     let parse = |texts: &[String]| {
         MirrorRules::parse(texts.iter().map(String::as_str))
@@ -246,7 +246,7 @@ fn mirror_rules(own: &[String], catalog: &Catalog, events: &Events) -> Result<Mi
     Ok(parse(own)?.over(parse(rules)?))
 }
 
-/// The directory in which downloads are kept, and the record of what was exported.
+/// Returns the directory for cached downloads and export records.
 pub(super) fn cache_root(inputs: &ExportInputs) -> Result<PathBuf, JobError> {
     inputs.cache.clone().map_or_else(crate::jobs::cache::path, Ok)
 }

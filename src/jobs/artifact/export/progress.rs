@@ -1,4 +1,4 @@
-//! One total for a whole export: what is downloaded, read for the bill of materials, and written.
+//! A single progress total for an export: the bytes downloaded, read for the bill of materials, and written.
 
 use std::collections::{BTreeSet, VecDeque};
 use std::path::Path;
@@ -14,7 +14,7 @@ use crate::event::{Event, Events, Sink, silent};
 use crate::sbom::coverage::may_have_packages;
 use crate::sbom::scan::is_kept;
 
-/// Stands between the phases, each of which knows its own bytes, and who shows them.
+/// Combines the byte counts of the phases into one total for the progress display.
 pub(super) struct ExportProgress {
     title: String,
     begun: Instant,
@@ -22,7 +22,7 @@ pub(super) struct ExportProgress {
 }
 
 impl ExportProgress {
-    /// Begins the phase that holds all others.
+    /// Starts the phase that encloses all others.
     pub fn begin(output: &Path, events: &Events) -> Self {
         let title = format!("Export {}", output.display());
         events.emit(Event::PhaseStarted { name: "export".into(), title: title.clone() });
@@ -30,25 +30,25 @@ impl ExportProgress {
         Self { title, begun: Instant::now(), sum }
     }
 
-    /// What the phases report to.
+    /// Returns the event sink for the phases.
     pub fn events(&self) -> Events {
         self.sum.clone()
     }
 
-    /// The bytes that the phases will move, in their order.
+    /// Sets the expected byte counts of the phases, in order.
     pub fn expect(&self, parts: Vec<u64>) {
         self.sum.state.lock().unwrap_or_else(PoisonError::into_inner).to_come = parts.into();
     }
 
-    /// All is done.
+    /// Ends the enclosing phase.
     pub fn end(self) {
         let seconds = self.begun.elapsed().as_secs_f64();
         self.sum.events.emit(Event::PhaseDone { name: "export".into(), title: self.title, seconds });
     }
 }
 
-/// Bytes to download, to read for packages in images, and to write, as far as sizes are known. So many are downloaded to their
-/// places in the bundle: `in_place`.
+/// Returns the known byte counts to download, to scan for packages in images, and to write. `in_place` is the number of bytes downloaded
+/// directly into the bundle.
 pub(super) fn parts(
     prepared: &PreparedExport,
     resolution: &Resolution,
@@ -93,20 +93,20 @@ struct ProgressSum {
 
 #[derive(Default)]
 struct ExportProgressState {
-    /// What each later phase was expected to move.
+    /// The expected bytes of each later phase.
     to_come: VecDeque<u64>,
-    /// Expected of the phases that began.
+    /// The expected bytes of the phases that have started.
     total: u64,
-    /// Of the present phase: what was expected, what it says itself, and how much of the latter moved.
+    /// For the current phase: the expected bytes, the total it reports itself, and its progress against that total.
     expected: u64,
     own: u64,
     moved: u64,
-    /// Of `expected`, what was told.
+    /// The part of `expected` that has been reported.
     told: u64,
 }
 
 impl ExportProgressState {
-    /// Another phase begins, which knows its bytes exactly; gives what is left of the one before.
+    /// Starts the next phase with its exact byte count. Returns the unreported remainder of the previous one.
     fn next(&mut self, own: u64) -> u64 {
         let rest = self.expected - self.told;
         let expected = self.to_come.pop_front().unwrap_or(own);
@@ -115,7 +115,7 @@ impl ExportProgressState {
         rest
     }
 
-    /// Bytes of the present phase moved; gives as large a share of what was expected.
+    /// Records progress in the current phase, and returns the proportional share of the expected bytes.
     fn advance(&mut self, bytes: u64) -> u64 {
         self.moved = self.moved.saturating_add(bytes).min(self.own);
         let share = u128::from(self.moved) * u128::from(self.expected) / u128::from(self.own.max(1));
@@ -175,7 +175,7 @@ mod tests {
         let shown = Arc::new(Shown::default());
         let whole = ExportProgress::begin(Path::new("b.tar"), &(shown.clone() as Events));
         let events = whole.events();
-        // Before anything is expected, what is asked of registries moves a little.
+        // Registry queries move a few bytes before any totals are set.
         events.emit(Event::BytesMoved { bytes: 7 });
         whole.expect(vec![1000, 300, 2000]);
         for (own, moved) in [(1000, 900), (0, 0), (2048, 4096)] {

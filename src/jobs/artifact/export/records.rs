@@ -1,4 +1,4 @@
-//! What an export leaves for `kk sites`: the inventory of the release, and the packages in its images.
+//! The records that an export writes for `kk sites`: the release's inventory, and the packages in its images.
 
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
@@ -14,19 +14,19 @@ use crate::fleet::{Records, ReleaseRecord};
 use crate::jobs::fleet::{keep, now};
 use crate::sbom::{self, MissingContent, Scanner, Scans};
 
-/// The packages of a release, and what is known of its layers for the first time.
+/// The packages of a release, and the scan results of its new layers.
 pub(super) struct Packages {
     bill: Vec<u8>,
     layers: Scans,
 }
 
-/// The records that are named, or those beside the manifest.
+/// Returns the given records, or else those next to the manifest.
 pub(super) fn find(named: Option<&PathBuf>, manifest: &Path) -> Option<Records> {
     let beside = manifest.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
     named.map(Records::at).or_else(|| Records::are_in(beside).then(|| Records::at(beside)))
 }
 
-/// Lists the packages in all layers: in those that are here, and, of a delta, in those that an earlier release had.
+/// Lists the packages in all layers: the local ones and, for a delta, those from an earlier release.
 pub(super) async fn packages(
     records: &Records,
     assembled: Assembled,
@@ -53,7 +53,7 @@ pub(super) async fn packages(
     reading.await.map_err(|error| JobError::internal("the SBOM cannot be made", error))?
 }
 
-/// What the layers say that are here, or that were here once.
+/// Returns the scan results of layers that are available locally or were scanned before.
 fn scan(assembled: &Assembled, interrupt: &Interrupt, events: &Events) -> Result<Scans, JobError> {
     let open = |digest: &Digest| -> io::Result<Box<dyn Read + Send>> {
         if interrupt.is_set() {
@@ -70,7 +70,7 @@ fn scan(assembled: &Assembled, interrupt: &Interrupt, events: &Events) -> Result
     })
 }
 
-/// Keeps the release that was exported.
+/// Records the exported release.
 pub(super) fn keep(
     records: &Records,
     assembled: &Assembled,

@@ -1,4 +1,4 @@
-//! The registries that images come from: one client for each host, with the login that the user gave for it.
+//! The source registries of images: one client per host, with the user's credentials for it.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -20,7 +20,7 @@ pub(super) struct Registries {
     mirrors: MirrorRules,
     /// By host: `auths` of the manifest.
     own: BTreeMap<String, RegistryAccess>,
-    /// Of other programs.
+    /// Credentials stored by other tools.
     logins: Logins,
     clients: Mutex<BTreeMap<String, RegistryClient>>,
 }
@@ -48,7 +48,7 @@ impl Registries {
         Ok(Self { mirrors, own, logins: Logins::read(events), clients: Mutex::default() })
     }
 
-    /// The client for an image, and the image's repository there: on its mirror, if it has one.
+    /// Returns the client and repository for an image, using its mirror if it has one.
     pub fn client(&self, reference: &Reference) -> Result<(RegistryClient, String), RegistryError> {
         let (host, plain_http, repository) = match self.mirrors.image(reference.host(), reference.repository()) {
             Some(mirror) => (mirror.host, mirror.plain_http, mirror.repository),

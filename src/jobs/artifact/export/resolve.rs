@@ -1,4 +1,4 @@
-//! What the manifest means today: from the lock where it says so, from the network otherwise.
+//! Resolves the manifest: from the lock where possible, otherwise from the network.
 
 mod images;
 mod saved;
@@ -27,13 +27,13 @@ use crate::manifest::lock::{ChecksumSource, LockedBlob, LockedImage};
 use crate::oci::Reference;
 use crate::printable;
 
-/// What the manifest means today: what is fetched, as far as it is known beforehand.
+/// The resolved manifest: what to fetch, as far as it is known in advance.
 #[derive(Debug, Default)]
 pub(super) struct Resolution {
     pub components: Vec<ResolvedComponent>,
     pub files: Vec<ResolvedFile>,
     pub images: Vec<LockedImage>,
-    /// Each blob once, whatever number of images share it.
+    /// Each blob once, however many images share it.
     pub blobs: Vec<ResolvedBlob>,
 }
 
@@ -41,10 +41,10 @@ pub(super) struct Resolution {
 pub(super) struct ResolvedComponent {
     pub wanted: WantedComponent,
     pub expected: Expected,
-    /// Bytes, as a server announced them; for the progress alone.
+    /// The size announced by a server, used only for progress.
     pub estimate: Option<u64>,
     pub source: ChecksumSource,
-    /// The expectation is the lock's.
+    /// The expected digest and size come from the lock.
     pub locked: bool,
 }
 
@@ -53,7 +53,7 @@ pub(super) struct ResolvedFile {
     pub carried: CarriedFile,
     pub place: FileLocation,
     pub expected: Expected,
-    /// Bytes, as a server announced them or the file has them now.
+    /// The size announced by a server, or the current size of the local file.
     pub estimate: Option<u64>,
     pub source: ChecksumSource,
     pub locked: bool,
@@ -64,13 +64,13 @@ pub(super) struct ResolvedBlob {
     pub blob: LockedBlob,
     /// An index or a manifest.
     pub document: bool,
-    /// An image that has it.
+    /// An image that contains the blob.
     pub reference: Reference,
-    /// The lock names it, and not the registry.
+    /// The blob comes from the lock rather than from the registry.
     pub locked: bool,
 }
 
-/// Asks upstream, and the lock.
+/// Resolves items from upstream and from the lock.
 pub(super) struct Resolver<'a> {
     pub client: &'a DownloadClient,
     pub registries: &'a Registries,
@@ -83,14 +83,14 @@ pub(super) struct Resolver<'a> {
     /// Paths in the manifest are relative to this.
     pub folder: &'a Path,
     pub is_application: bool,
-    /// What it holds is not asked for.
+    /// The contents of the base are not requested.
     pub base: Option<&'a DeltaBase>,
     pub concurrency: usize,
     pub events: &'a Events,
 }
 
 impl Resolver<'_> {
-    /// Finds everything, or names everything that cannot be found.
+    /// Resolves everything, or reports everything that cannot be found.
     pub async fn resolve(&self, wanted: &WantedContent) -> Result<Resolution, JobError> {
         let components = self.all(wanted.components.iter().map(|one| self.component(one))).await;
         let images = self.all(wanted.images.iter().map(|one| self.image(one))).await;
@@ -117,7 +117,7 @@ impl Resolver<'_> {
         Err(hints.into_iter().fold(error, JobError::hint))
     }
 
-    /// Side by side, in order.
+    /// Runs the futures in parallel and returns their results in order.
     async fn all<T>(&self, work: impl Iterator<Item = impl Future<Output = LocatedFile<T>>>) -> Vec<LocatedFile<T>> {
         futures::stream::iter(work).buffered(self.concurrency.max(1)).collect().await
     }
@@ -170,7 +170,7 @@ impl Resolver<'_> {
         Ok(ResolvedComponent { wanted: wanted.clone(), expected, estimate: probe.size, source, locked: false })
     }
 
-    /// The catalog's digest decides. Only a mirror that the user has named may serve another build.
+    /// The catalog's digest is authoritative. Only a mirror chosen by the user may serve another build.
     fn trusted(&self, wanted: &WantedComponent, served: Option<Digest>) -> LocatedFile<Option<Digest>> {
         let users_mirror = self.client.mirrors().is_users_choice(&wanted.location.url);
         let (Some(known), Some(served)) = (wanted.location.digest, served) else {
@@ -187,7 +187,7 @@ impl Resolver<'_> {
         Ok(Some(served))
     }
 
-    /// The published digest. `None` where the catalog names no checksum file, or the project published none.
+    /// Returns the published digest; `None` if the catalog has no checksum file or the project published none.
     async fn checksum(&self, wanted: &WantedComponent) -> LocatedFile<Option<Digest>> {
         let Some(url) = &wanted.location.checksum_url else { return Ok(None) };
         let named = format!("{} {} for {}", wanted.name, wanted.version, wanted.arch);
@@ -205,7 +205,7 @@ impl Resolver<'_> {
     }
 
     async fn file(&self, carried: &CarriedFile) -> LocatedFile<ResolvedFile> {
-        // A file of this machine is the user's own to change.
+        // The user may change a local file at any time.
         let locked =
             self.locked(carried).filter(|_| !matches!(carried.origin, FileOrigin::Path(_) | FileOrigin::Own(_)));
         let (place, published) = match (&carried.origin, &carried.what, &locked) {
@@ -238,8 +238,7 @@ impl Resolver<'_> {
         Ok(ResolvedFile { carried: carried.clone(), place, expected, estimate, source, locked: is_locked })
     }
 
-    /// How long a file is of which nobody told it yet; that it is not there is found out here, and not in the middle of the
-    /// download.
+    /// Determines the size of a file if it is not known yet. This also detects a missing file before the download starts.
     async fn estimate(&self, title: &str, place: &FileLocation, expected: &Expected) -> LocatedFile<Option<u64>> {
         let here = |digest: &Digest| {
             self.base.is_some_and(|base| base.find(digest).is_some()) || matches!(self.cache.find(digest), Ok(Some(_)))
@@ -259,7 +258,7 @@ impl Resolver<'_> {
         }
     }
 
-    /// What the lock says of a file, if it is of the same source.
+    /// Returns a file's lock entry, if it has the same source.
     fn locked(&self, carried: &CarriedFile) -> Option<Locked> {
         let lock = self.previous?;
         let (source, locked) = match &carried.what {
@@ -286,7 +285,7 @@ impl Resolver<'_> {
     }
 }
 
-/// Bytes that a file of this machine takes in a bundle; a directory is a chart's, and packed.
+/// Returns the size of a local file in a bundle. A directory is a chart, and counts with its packed size.
 async fn size_on_disk(path: &Path) -> Result<u64, String> {
     let named = |error: &dyn std::error::Error| format!("{}: {}", path.display(), one_line(error));
     let metadata = tokio::fs::metadata(path).await.map_err(|error| named(&error))?;
@@ -299,7 +298,7 @@ async fn size_on_disk(path: &Path) -> Result<u64, String> {
     if !metadata.is_file() {
         return Err(format!("{} is not a file", path.display()));
     }
-    // One that may not be read is as good as missing.
+    // Treat an unreadable file as missing.
     disk::open(path).map_err(|error| named(&error))?;
     Ok(metadata.len())
 }

@@ -1,4 +1,4 @@
-//! Signatures of images: nothing is packed before each image is signed that must be, and cosign finds them in every registry.
+//! Image signatures: verifies all required signatures before packing, and ensures that cosign finds them in any registry.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read;
@@ -21,14 +21,14 @@ use crate::oci::{Artifact, Image, reference};
 
 /// Images that must be signed by one of these keys.
 pub(super) struct Required {
-    /// How their names begin.
+    /// The prefix of their names.
     prefix: String,
-    /// As the manifest names them.
+    /// The key files, as written in the manifest.
     files: String,
     keys: Vec<CosignKey>,
 }
 
-/// The keys that the manifest demands.
+/// Loads the keys that the manifest requires.
 pub(super) fn required(source: &ManifestSource) -> Result<Vec<Required>, JobError> {
     let read = |file: &String| {
         let path = source.folder.join(file);
@@ -44,7 +44,7 @@ pub(super) fn required(source: &ManifestSource) -> Result<Vec<Required>, JobErro
     .collect()
 }
 
-/// Refuses images without a signature by one of the keys that the manifest names for them.
+/// Rejects images that are not signed by one of the keys that the manifest lists for them.
 pub(super) fn check(required: &[Required], lock: &Lock, assembled: &Assembled) -> Result<(), JobError> {
     let mut unsigned = Vec::new();
     for Required { prefix, files, keys } in required {
@@ -72,7 +72,7 @@ pub(super) fn check(required: &[Required], lock: &Lock, assembled: &Assembled) -
         .hint("cosign sign --key KEY NAME@DIGEST signs an image; then run the same command again"))
 }
 
-/// Whether the digest that is signed leads to all platforms that are carried: the lock, which names both, can be edited.
+/// Whether all bundled platforms are reachable from the signed digest. The lock lists both, but can be edited.
 fn is_whole(image: &Image, assembled: &Assembled) -> bool {
     let (mut known, mut left) = (BTreeSet::from([image.digest]), vec![image.digest]);
     while let Some(digest) = left.pop() {
@@ -93,7 +93,7 @@ fn is_signed(locked: &LockedImage, keys: &[CosignKey], lock: &Lock, assembled: &
     manifests.any(|manifest| signs(&manifest, &locked.image, keys, assembled))
 }
 
-/// Whether the manifest of something attached is that of a signature by one of these keys.
+/// Whether an attachment's manifest is a signature by one of these keys.
 fn signs(manifest: &[u8], image: &Image, keys: &[CosignKey], assembled: &Assembled) -> bool {
     #[derive(Deserialize)]
     struct Manifest {
@@ -118,15 +118,15 @@ fn signs(manifest: &[u8], image: &Image, keys: &[CosignKey], assembled: &Assembl
     })
 }
 
-/// A document or signature of the bundle; `None` where it is larger than any, or only the base has it.
+/// Reads a document or signature of the bundle; `None` if it is too large or only the base has it.
 fn read(assembled: &Assembled, digest: &Digest) -> Option<Vec<u8>> {
     let mut bytes = Vec::new();
     assembled.source(digest)?.open().ok()?.take(LARGEST_DOCUMENT + 1).read_to_end(&mut bytes).ok()?;
     Some(bytes).filter(|bytes| bytes.len() as u64 <= LARGEST_DOCUMENT)
 }
 
-/// Lists what refers to an image under the tag by which registries without such a list are asked for it (distribution
-/// specification, "Referrers Tag Schema"). The registry on the other side may be one of them, whatever this side has.
+/// Lists an image's referrers under the fallback tag for registries without the referrers API (distribution specification, "Referrers Tag
+/// Schema"). The destination registry may be one of those, whatever the source supports.
 pub(super) fn add_lists(assembled: &mut Assembled, lock: &Lock) -> Result<(), JobError> {
     let mut known: BTreeSet<String> = lock.images.iter().map(|one| one.image.reference.clone()).collect();
     for LockedImage { image, attached } in &lock.images {
@@ -137,7 +137,7 @@ pub(super) fn add_lists(assembled: &mut Assembled, lock: &Lock) -> Result<(), Jo
             continue;
         }
         let carried = assembled.inventory.images.iter().filter(|one| referrers.contains(&&one.reference));
-        // Whatever it is, the list leads to its own manifest or index, and so to all that this names.
+        // For any kind of referrer, the list points to its top-level manifest or index, and so to everything that this references.
         let (mut entries, mut artifacts) = (BTreeMap::new(), BTreeMap::new());
         for one in carried {
             let listed = lock

@@ -1,4 +1,4 @@
-//! What cannot be had, told once for each cause.
+//! Reports unavailable content, once per cause.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,14 +14,14 @@ const GONE: &str = "Upstream has other content than the lock recorded. Find out 
                     bundle still has the image: kk artifact images push puts it into a registry.";
 const LOGIN: &str = "Log in with docker login or podman login, or in the manifest: spec.registry.auths.";
 
-/// Why something cannot be had.
+/// Why something is unavailable.
 #[derive(Debug)]
 pub(super) struct ExportFinding {
-    /// `registry.test/team/app:v1`; empty where the sentence says so itself.
+    /// `registry.test/team/app:v1`; empty if the message already names it.
     what: String,
-    /// A sentence.
+    /// The message, as a sentence.
     why: String,
-    /// The cause is not the thing itself, and holds for others too.
+    /// The cause is not specific to this item, and affects others too.
     shared: bool,
     hint: Option<&'static str>,
 }
@@ -33,22 +33,22 @@ impl From<String> for ExportFinding {
 }
 
 impl ExportFinding {
-    /// The sentence says what to do.
+    /// A finding without a hint, because its message says what to do.
     pub fn told(why: String) -> Self {
         Self { hint: None, ..Self::from(why) }
     }
 
-    /// The lock names something that was there once.
+    /// A finding for a locked item that no longer exists.
     pub fn gone(why: String) -> Self {
         Self { hint: Some(GONE), ..Self::from(why) }
     }
 
-    /// Names the line of the manifest that chooses another version.
+    /// Adds the manifest line that would select another version.
     pub fn overridden_by(self, line: &str) -> Self {
         Self { why: format!("{}. For another version, write {line}", self.why), shared: false, ..self }
     }
 
-    /// What a registry did not give.
+    /// A finding for a registry error.
     pub fn of_registry(what: &str, error: &RegistryError) -> Self {
         let hint = match error {
             RegistryError::Certificate { problem: CertificateProblem::Client, .. } => CERTIFICATE,
@@ -61,7 +61,7 @@ impl ExportFinding {
         }
     }
 
-    /// What a file server did not give.
+    /// A finding for a file server error.
     pub fn of_server(what: &str, error: &FetchError) -> Self {
         match error.of_server() {
             Some(why) => Self { what: what.to_owned(), why, shared: true, hint: Some(SERVERS) },
@@ -70,7 +70,7 @@ impl ExportFinding {
     }
 }
 
-/// A line for each, with one for all that share a cause; and what can be done about the causes.
+/// Returns one line per finding, merging those with a shared cause, and the hints for the causes.
 pub(super) fn report(findings: Vec<ExportFinding>) -> (Vec<String>, Vec<&'static str>) {
     let (mut lines, mut hints) = (Vec::new(), BTreeSet::new());
     let mut shared: BTreeMap<String, (usize, Vec<String>)> = BTreeMap::new();
@@ -81,7 +81,7 @@ pub(super) fn report(findings: Vec<ExportFinding>) -> (Vec<String>, Vec<&'static
             true => {
                 let (_, things) = shared.entry(why).or_insert_with(|| (lines.len(), Vec::new()));
                 if things.is_empty() {
-                    // Its line stands where the first of them was found.
+                    // Reserve the merged line at the position of its first finding.
                     lines.push(String::new());
                 }
                 things.push(what);

@@ -1,4 +1,4 @@
-//! What a manifest asks for, with every mistake in it at once.
+//! The content that a manifest requests, with all its errors reported together.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -24,18 +24,18 @@ pub(super) struct WantedComponent {
     pub version: String,
     pub arch: String,
     pub location: Location,
-    /// A file of this machine in place of the address.
+    /// A local file to use instead of the URL.
     pub local: Option<PathBuf>,
 }
 
 impl WantedComponent {
-    /// Where it is in the bundle.
+    /// Returns the path in the bundle.
     pub fn path(&self) -> String {
         format!("files/{}/{}/{}/{}", self.name, self.version, self.arch, self.location.file_name)
     }
 }
 
-/// All that is to be carried.
+/// Everything to bundle.
 #[derive(Debug)]
 pub(super) struct WantedContent {
     /// Architectures as Go names them, sorted.
@@ -44,18 +44,18 @@ pub(super) struct WantedContent {
     /// Packages, charts and plain files.
     pub carried: Vec<CarriedFile>,
     pub images: Vec<WantedImage>,
-    /// Where signatures and the like are carried with the images: which must be signed.
+    /// Set if signatures and other attachments are bundled with the images; says which images must be signed.
     pub signatures: Option<Signatures>,
-    /// Images that have another name too, by which nodes ask for them.
+    /// Images that nodes also pull under another name.
     pub originals: Vec<(String, String)>,
-    /// The names of the image that is made of `kk` itself: for addons that run it, and for the probe of a cluster.
+    /// The names of the image built from `kk` itself, for addons that run it and for the cluster probe.
     pub own_images: BTreeSet<String>,
-    /// What the releases of Kubernetes among the components ask for.
+    /// The requirements of the Kubernetes releases among the components.
     pub kubernetes: Vec<KubernetesNeeds>,
 }
 
 impl WantedContent {
-    /// One component and nothing else.
+    /// Requests a single component.
     pub fn only(component: WantedComponent) -> Self {
         Self {
             arches: vec![component.arch.clone()],
@@ -69,7 +69,7 @@ impl WantedContent {
         }
     }
 
-    /// `executables` are those of `kk` that the user named, by architecture.
+    /// `executables` are the `kk` binaries given by the user, by architecture.
     pub fn of(
         source: &ManifestSource,
         catalog: &Catalog,
@@ -110,8 +110,7 @@ impl WantedContent {
     }
 }
 
-/// What each release asks for, as the catalog has it. No program is run for it: the same manifest gives the same bundle on
-/// every machine.
+/// Returns each release's requirements from the catalog. No binary is run, so a manifest produces the same bundle on every machine.
 fn releases(components: &[WantedComponent], catalog: &Catalog, events: &Events) -> Vec<KubernetesNeeds> {
     let kubeadms = components.iter().filter(|component| component.name == "kubeadm");
     let versions: BTreeSet<&str> = kubeadms.map(|component| component.version.as_str()).collect();
@@ -131,13 +130,13 @@ fn releases(components: &[WantedComponent], catalog: &Catalog, events: &Events) 
     releases
 }
 
-/// Says of which releases the control plane's images are not carried: whoever raises a version in a manifest may forget them.
+/// Reports releases whose control plane images are not bundled. They are easily forgotten when a manifest's version is raised.
 fn without_images(releases: &[KubernetesNeeds], images: &[WantedImage], originals: &[(String, String)]) -> Vec<String> {
     let own = images.iter().map(|image| image.reference.to_string());
     let all: Vec<String> = own.chain(originals.iter().map(|(_, original)| original.clone())).collect();
     let is_carried = |name: &String| all.iter().any(|image| image.split('@').next() == Some(name.as_str()));
     let of_release = |release: &KubernetesNeeds| {
-        // They have its version as their tag. A cluster may do without kube-proxy.
+        // Control plane images are tagged with the release's version. kube-proxy is optional.
         let own = |image: &&String| image.ends_with(&format!(":{}", release.version)) && !image.contains("kube-proxy");
         let lacking: Vec<&str> =
             release.images.iter().filter(own).filter(|image| !is_carried(image)).map(String::as_str).collect();
@@ -152,7 +151,7 @@ fn without_images(releases: &[KubernetesNeeds], images: &[WantedImage], original
     releases.iter().filter_map(of_release).collect()
 }
 
-/// Says which programs no host can be installed with: `kk` would find that out inside the air gap, and refuse the bundle.
+/// Reports binaries that are too old to install on any host. Otherwise `kk` would reject the bundle only inside the air gap.
 fn outdated(components: &[WantedComponent]) -> BTreeSet<String> {
     let versions = |name: &str| -> BTreeSet<&str> {
         components
@@ -167,7 +166,7 @@ fn outdated(components: &[WantedComponent]) -> BTreeSet<String> {
     }
     let names: BTreeSet<&str> = components.iter().map(|component| component.name.as_str()).collect();
     let of_name = |name: &str| {
-        // Of several versions, hosts get the highest: it is too old if all are.
+        // Hosts get the highest of several versions, so it is too old only if all are.
         let (versions, releases) = (versions(name), &releases);
         let too_old = releases.iter().find_map(|release| {
             let all: Option<Vec<TooOld>> = versions.iter().map(|version| too_old(name, version, release)).collect();
@@ -215,7 +214,7 @@ fn versions(
                 versions.extend(["kubeadm", "kubelet", "kubectl"].map(|name| (name.to_owned(), version.clone())));
             }
             "k3s" if version.contains('+') => versions.push(("k3s".to_owned(), version)),
-            // Existing files name the release of Kubernetes alone, and mean its first build.
+            // Existing files give only the Kubernetes release, which means its first k3s build.
             "k3s" => versions.push(("k3s".to_owned(), format!("{}+k3s1", version.trim_end_matches("-k3s")))),
             other => {
                 mistakes.push(format!("Kubernetes distribution \"{other}\" cannot be packed: kubernetes and k3s can"))
@@ -230,8 +229,8 @@ fn versions(
     }
     let has = |versions: &[(String, String)], name: &str| versions.iter().any(|(known, _)| known == name);
     let newest = spec.kubernetes_distributions.last().map_or("v999", |distribution| distribution.version.as_str());
-    // Manifests of KubeKey may name Docker as the only runtime. Nodes of kk have containerd, and Docker is there for Harbor.
-    // runc is a component that those manifests cannot name.
+    // KubeKey manifests may list Docker as the only runtime, but kk's nodes have containerd and use Docker for Harbor. Those manifests
+    // cannot list runc.
     let kubelet_alone = has(&versions, "kubelet") && has(&versions, "docker") && !has(&versions, "containerd");
     for (program, needed, is_needed) in [("kubelet", "containerd", kubelet_alone), ("containerd", "runc", true)] {
         let default = catalog.defaults(newest).and_then(|defaults| defaults.versions.get(needed));
@@ -300,7 +299,7 @@ pub(super) fn components(
         if unpublished.len() == arches.len() {
             mistakes.append(&mut unpublished);
         }
-        // Harbor is for amd64 alone, and may still serve a cluster of both architectures.
+        // Harbor is available only for amd64, but can still serve a cluster with both architectures.
         for message in unpublished {
             events.emit(Event::Warning { message: format!("{message}. Only the first is packed.") });
         }
@@ -308,7 +307,7 @@ pub(super) fn components(
     components
 }
 
-/// Copies of images whose originals are not carried.
+/// Finds copies of images whose originals are not bundled.
 fn originals(images: &[WantedImage], catalog: &Catalog) -> Vec<(String, String)> {
     let names: BTreeSet<String> = images.iter().map(|image| image.reference.to_string()).collect();
     let copies = names.iter().filter_map(|name| Some((name.clone(), catalog.original(name)?)));

@@ -1,13 +1,13 @@
-//! Which images of a bundle are meant.
+//! Selects images of a bundle by pattern.
 
 use crate::bundle::Inventory;
 use crate::error::{JobError, Kind};
 use crate::oci::{Image, Reference, reference};
 
-/// The images that any of these patterns names, in the inventory's order; all where there is no pattern.
+/// Returns the images that match any pattern, in inventory order; all images if there is no pattern.
 ///
-/// A pattern is a reference, whole or its last directories (`pause:3.10` is `registry.k8s.io/pause:3.10`); without a tag it means
-/// all of them. Or it is a text in which `*` stands for anything.
+/// A pattern is a full reference or its trailing path components (`pause:3.10` matches `registry.k8s.io/pause:3.10`); without a tag, it
+/// matches all tags. A pattern may also use `*` as a wildcard.
 pub fn choose<'a>(inventory: &'a Inventory, patterns: &[String]) -> Result<Vec<&'a Image>, JobError> {
     let unknown: Vec<String> = patterns
         .iter()
@@ -23,7 +23,7 @@ pub fn choose<'a>(inventory: &'a Inventory, patterns: &[String]) -> Result<Vec<&
     Ok(inventory.images.iter().filter(chosen).collect())
 }
 
-/// Whether a pattern names this image.
+/// Whether a pattern matches this image.
 fn names(pattern: &str, reference: &str) -> bool {
     if pattern.contains('*') {
         return matches(pattern, reference);
@@ -38,7 +38,7 @@ fn names(pattern: &str, reference: &str) -> bool {
     !name.is_empty() && ends && tag.is_none_or(|tag| image.tag() == Some(tag)) && digest.is_none_or(is_it)
 }
 
-/// Whether a text is what a pattern with `*` describes.
+/// Whether a text matches a pattern with `*` wildcards.
 fn matches(pattern: &str, text: &str) -> bool {
     let mut pieces = pattern.split('*');
     let Some(mut rest) = text.strip_prefix(pieces.next().unwrap_or_default()) else { return false };

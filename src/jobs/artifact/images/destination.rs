@@ -1,4 +1,4 @@
-//! The registry that images are pushed to: named on the command line, or a cluster's own.
+//! The registry that images are pushed to: given on the command line, or a cluster's own.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -26,25 +26,25 @@ pub enum Destination {
     Cluster(PathBuf),
 }
 
-/// A registry that the user names.
+/// A registry specified by the user.
 #[derive(Clone, Debug, Default)]
 pub struct NamedRegistry {
-    /// `host[:port][/folder…]`
+    /// `host[:port][/path…]`
     pub to: String,
     pub username: Option<String>,
-    /// File that holds the password alone.
+    /// A file that contains only the password.
     pub password_file: Option<PathBuf>,
     pub plain_http: bool,
-    /// PEM of the authority that signed the registry's certificate.
+    /// PEM of the CA that signed the registry's certificate.
     pub ca_cert: Option<PathBuf>,
-    /// Do not check the certificate.
+    /// Skip certificate verification.
     pub insecure: bool,
     /// Other hosts that belong to the registry, such as its token server.
     pub allowed_hosts: Vec<String>,
 }
 
 impl Destination {
-    /// How the registry is reached, on each of its hosts where a cluster runs it; and how images are named in it.
+    /// Returns the access to the registry, one per host if a cluster runs it, and the naming scheme for its images.
     pub fn resolve(&self, flat: bool, events: &Events) -> Result<(Vec<RegistryAccess>, Naming), JobError> {
         match self {
             Self::Registry(registry) => registry.resolve(flat, events).map(|(access, naming)| (vec![access], naming)),
@@ -57,7 +57,7 @@ impl Destination {
         }
     }
 
-    /// What each Harbor of a cluster must have before images come to these places; nothing for every other registry.
+    /// Returns what each Harbor of a cluster needs before images are pushed to these paths; nothing for other registries.
     pub fn harbor<'a>(
         &self,
         places: impl Iterator<Item = &'a RegistryPath>,
@@ -76,11 +76,11 @@ impl Destination {
 }
 
 impl NamedRegistry {
-    /// How it is reached, and how images are named in it. Asks nobody.
+    /// Returns the access to the registry and the naming scheme for its images. Makes no requests.
     pub(in crate::jobs) fn resolve(&self, flat: bool, events: &Events) -> Result<(RegistryAccess, Naming), JobError> {
         let (host, prefix) = self.to.split_once('/').unwrap_or((&self.to, ""));
         let prefix = prefix.trim_matches('/');
-        // It may be a password, and is not repeated.
+        // The text may contain a password, so the error does not repeat it.
         if self.to.contains('@') {
             return Err(JobError::new(
                 Kind::Usage,
@@ -115,7 +115,7 @@ impl NamedRegistry {
     }
 }
 
-/// The registry of a cluster file, with the site's own account and authority.
+/// Returns the registry of a cluster file, with the site's own account and CA.
 fn of_cluster(path: &Path) -> Result<(Cluster, Vec<RegistryAccess>), JobError> {
     let cluster = files::cluster(path)?;
     let site = Site::open(&cluster)?;

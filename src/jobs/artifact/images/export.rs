@@ -20,32 +20,32 @@ use crate::image::manifest::{self, DocumentContent, LARGEST_DOCUMENT};
 use crate::jobs::bundle::open_bundle;
 use crate::oci::{Image, Platform, Reference, platform};
 
-/// What the command was asked to do.
+/// The options of `kk artifact images export`.
 pub struct ImagesExportOptions {
     /// The bundle, or the parts of one; see [`open_bundle::open_bundle`].
     pub bundle: Vec<PathBuf>,
     /// The tar to write.
     pub output: PathBuf,
-    /// Whether an output that exists may be replaced.
+    /// Replace an existing output.
     pub overwrite: bool,
-    /// Patterns of references; all images where there is none.
+    /// Reference patterns; empty selects all images.
     pub images: Vec<String>,
-    /// `linux/amd64`; may be left out where the bundle holds one architecture.
+    /// `linux/amd64`; optional if the bundle has only one architecture.
     pub platform: Option<String>,
 }
 
-/// What was written.
+/// The result of `kk artifact images export`.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Exported {
     pub path: PathBuf,
-    /// Bytes of the tar.
+    /// The size of the tar in bytes.
     pub size: u64,
     pub images: usize,
     pub platform: String,
 }
 
-/// Verifies the bundle and writes the tar, by way of a file beside it.
+/// Verifies the bundle and writes the tar through a temporary file.
 pub async fn run(options: ImagesExportOptions, events: Events) -> Result<Exported, JobError> {
     let options = ImagesExportOptions { output: files::refuse_output(&options.output, options.overwrite)?, ..options };
     let bundle = open_bundle::proven_bundle(&options.bundle, open_bundle::Proof::Before, &events).await?;
@@ -64,7 +64,7 @@ fn write(bundle: &Arc<Bundle<Verified>>, options: &ImagesExportOptions, events: 
                 let parts = read_manifest(bundle, image, &manifest)?;
                 found.entry(parts).or_default().extend(tag(image));
             }
-            // It was carried for others, or is a chart or another artifact.
+            // The image was bundled for other architectures, or is a chart or another artifact.
             None if options.images.is_empty() && (!image.arches.is_empty() || image.platforms.is_empty()) => {
                 left_out.push(image.reference.as_str());
             }
@@ -136,7 +136,7 @@ fn tag(image: &Image) -> Option<String> {
     Some(format!("{}:{}", reference.name(), reference.tag()?))
 }
 
-/// Writes `<path>.part` and renames it once it is whole; gives its size.
+/// Writes `<path>.part` and renames it when it is complete. Returns its size.
 fn write_beside(path: &Path, write: impl FnOnce(&mut BufWriter<File>) -> io::Result<()>) -> io::Result<u64> {
     let mut part = path.as_os_str().to_owned();
     part.push(".part");
@@ -160,14 +160,14 @@ fn write_beside(path: &Path, write: impl FnOnce(&mut BufWriter<File>) -> io::Res
 /// One image of the tar.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LoadImage {
-    /// Names with tags; none for an image that is named by digest alone.
+    /// Tagged names; empty for an image referenced only by digest.
     pub tags: Vec<String>,
     pub config: Digest,
-    /// From the bottom up, as they are: Docker and containerd read compressed ones too.
+    /// Base layer first, unmodified: Docker and containerd also read compressed layers.
     pub layers: Vec<Digest>,
 }
 
-/// A blob: its size and its content.
+/// Opens a blob, and returns its size and content.
 pub type OpenBlob<'a> = dyn Fn(&Digest) -> io::Result<(u64, Box<dyn Read + Send>)> + 'a;
 
 #[derive(Serialize)]
@@ -178,13 +178,13 @@ struct TarManifestItem<'a> {
     layers: Vec<String>,
 }
 
-/// Where blobs lie, as Docker itself writes them since version 25.
+/// Returns a blob's path in the tar, in the layout that Docker uses since version 25.
 fn blob_place(digest: &Digest) -> String {
     format!("blobs/sha256/{}", digest.hex())
 }
 
 /// Writes the tar that `docker load` reads (Docker's image specification v1.2, "Combined Image JSON + Filesystem Changeset Format"):
-/// `manifest.json`, then configurations and layers under their digests, each once. The same images give the same bytes.
+/// `manifest.json`, then configurations and layers by digest, each once. The output is reproducible.
 pub fn write_tar(out: impl Write, images: &[LoadImage], open: &OpenBlob<'_>) -> io::Result<()> {
     let items = images.iter().map(|image| TarManifestItem {
         config: blob_place(&image.config),

@@ -1,4 +1,4 @@
-//! `kk artifact images list`: which images a bundle holds.
+//! `kk artifact images list`: the images in a bundle.
 
 use std::path::PathBuf;
 
@@ -15,13 +15,13 @@ use crate::oci::Artifact;
 #[serde(rename_all = "camelCase")]
 pub struct ListedImage {
     pub reference: String,
-    /// Of the index, or of the manifest where there is no index.
+    /// The digest of the index, or of the manifest if there is no index.
     pub digest: Digest,
     pub media_type: String,
-    /// Bytes of its blobs; what images share counts for each of them.
+    /// The total size of its blobs in bytes. Shared blobs count for each image.
     pub size: u64,
     pub platforms: Vec<ListedPlatform>,
-    /// What of it runs on no platform: artifacts, such as charts and signatures.
+    /// Its parts without a platform: artifacts, such as charts and signatures.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub artifacts: Vec<Artifact>,
 }
@@ -36,7 +36,7 @@ pub struct ListedPlatform {
     pub manifest: Digest,
 }
 
-/// Reads the inventory alone.
+/// Lists the images, reading only the inventory.
 pub fn run(paths: &[PathBuf], patterns: &[String]) -> Result<Vec<ListedImage>, JobError> {
     let contents = inspect::run(paths)?;
     let chosen = choose(&contents.inventory, patterns)?;

@@ -1,4 +1,4 @@
-//! `kk artifact images push`: from the bundle into any registry, what is not there yet.
+//! `kk artifact images push`: pushes a bundle's images to any registry, skipping what is already there.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -24,31 +24,31 @@ use crate::jobs::registry::reach::TunnelFailure;
 use crate::plan::PushImages;
 use crate::printable;
 
-/// What the command was asked to do.
+/// The options of `kk artifact images push`.
 pub struct ImagesPushOptions {
     /// The bundle, or the parts of one; see [`open_bundle::open_bundle`].
     pub bundle: Vec<PathBuf>,
     pub destination: Destination,
-    /// Patterns of references; all images where there is none.
+    /// Reference patterns; empty selects all images.
     pub images: Vec<String>,
-    /// Leave out the source registry in the images' names.
+    /// Omit the source registry from the image names.
     pub flat: bool,
-    /// Blobs at once.
+    /// The number of blobs pushed in parallel.
     pub concurrency: usize,
-    /// Only say what is missing.
+    /// Only report what is missing.
     pub dry_run: bool,
 }
 
-/// What came of it.
+/// The result of `kk artifact images push`.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ImagesPushOutcome {
     pub registry: String,
-    /// Images that were asked for.
+    /// The number of selected images.
     pub images: usize,
-    /// Places of those that were not there: pushed, or to be pushed after a dry run.
+    /// The paths of the images that were missing: now pushed, or still to push after a dry run.
     pub missing: Vec<String>,
-    /// After a dry run: those of them that a registry which checks indexes will not take.
+    /// After a dry run: the missing images that a registry which validates indexes will reject.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub partial: Vec<PartialImage>,
     /// Bytes of blobs that were sent.
@@ -57,8 +57,8 @@ pub struct ImagesPushOutcome {
     pub seconds: f64,
 }
 
-/// Asks the registry what it lacks, and sends that. Every blob is proven while it is sent: a registry never completes one
-/// that ends with an error, and so the rest of the bundle need not be read.
+/// Pushes what the registry lacks. Each blob is verified while it is sent, and a registry never commits an upload that ends with an error,
+/// so the rest of the bundle need not be read.
 pub async fn run(options: ImagesPushOptions, events: Events) -> Result<ImagesPushOutcome, JobError> {
     let started = Instant::now();
     let bundle = bundle(&options, &events).await?;
@@ -118,7 +118,7 @@ pub async fn run(options: ImagesPushOptions, events: Events) -> Result<ImagesPus
     Ok(outcome)
 }
 
-/// The bundle, its entries proven as they are read; for a cluster as its site demands it, with what the site's store holds.
+/// Opens the bundle, verifying entries as they are read. For a cluster, applies the site's requirements and uses the site's store.
 async fn bundle(options: &ImagesPushOptions, events: &Events) -> Result<Arc<Bundle<Verified>>, JobError> {
     let Destination::Cluster(path) = &options.destination else {
         return open_bundle::proven_bundle(&options.bundle, open_bundle::Proof::WhileRead, events).await;
@@ -130,7 +130,7 @@ async fn bundle(options: &ImagesPushOptions, events: &Events) -> Result<Arc<Bund
     bundle.map(|(bundle, _)| bundle)
 }
 
-/// The images that a registry does not take, each with the reason; all others are there by now.
+/// Builds the error for the images that the registry rejected, each with its reason. All others have been pushed.
 fn not_taken(outcome: &ImagesPushOutcome, refused: BTreeMap<String, RegistryError>) -> JobError {
     let (count, registry) = (refused.len(), &outcome.registry);
     let mut hints = BTreeSet::new();
@@ -151,7 +151,7 @@ fn not_taken(outcome: &ImagesPushOutcome, refused: BTreeMap<String, RegistryErro
     hints.into_iter().fold(error, JobError::hint)
 }
 
-/// What can be done about a cause; running the command again helps only where it may pass.
+/// Returns the hint for an error. Running the command again helps only if the error is transient.
 pub(in crate::jobs) fn hint(error: &RegistryError) -> Option<&'static str> {
     match error {
         RegistryError::Certificate { problem: CertificateProblem::Client, .. } => Some(

@@ -1,28 +1,28 @@
-//! Under which name an image is in the registry that it is pushed to.
+//! The name of an image in the destination registry.
 
 use crate::cluster::Registry;
 use crate::error::{JobError, Kind};
 use crate::install::registry::{self, NameClash, PlacedImage};
 use crate::oci::{Image, Reference, RegistryPath};
 
-/// How names are made.
+/// The naming scheme.
 #[derive(Clone, Debug, Default)]
 pub struct Naming {
     /// The registry; its own images keep their names.
     pub registry: String,
-    /// Directories before every name; empty for none.
+    /// A path prefix for every name; may be empty.
     pub prefix: String,
-    /// Leave out the source registry.
+    /// Omit the source registry.
     pub flat: bool,
-    /// Of a cluster file, which gives images further names.
+    /// The registry settings of a cluster file, which may give images additional names.
     pub settings: Option<Registry>,
 }
 
 impl Naming {
-    /// Repository with tag or digest: `mirror/docker.io/library/nginx:1.29`.
+    /// Returns the repository with tag or digest: `mirror/docker.io/library/nginx:1.29`.
     ///
-    /// The source registry becomes a directory, so that images of the same name from two registries stay apart; a port of it
-    /// follows a dash, since no repository's name holds a colon.
+    /// The source registry becomes a path component, so that images with the same name from two registries stay separate. Its port follows
+    /// a dash, because repository names cannot contain colons.
     fn target(&self, reference: &Reference) -> String {
         let mut name = String::new();
         if !self.prefix.is_empty() {
@@ -39,7 +39,7 @@ impl Naming {
         }
     }
 
-    /// All names of an image in the registry, those that a cluster file gives among them.
+    /// Returns all names of an image in the registry, including those from a cluster file.
     fn targets(&self, reference: &Reference) -> Vec<String> {
         let further = self.settings.as_ref().map(|settings| {
             let bare = Naming { registry: reference.host().to_owned(), ..Naming::default() };
@@ -48,7 +48,7 @@ impl Naming {
         std::iter::once(self.target(reference)).chain(further.unwrap_or_default()).collect()
     }
 
-    /// The images with their places in the registry. Two images for one place are refused.
+    /// Returns the images with their paths in the registry. Fails if two images have the same path.
     pub fn places(&self, images: &[&Image]) -> Result<Vec<PlacedImage>, JobError> {
         let mut placed = Vec::new();
         for image in images {

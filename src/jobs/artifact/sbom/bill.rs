@@ -1,4 +1,4 @@
-//! What a page tells of a bill of materials, put together from its CycloneDX document. Pure.
+//! The data for the bill of materials page, extracted from its CycloneDX document. No I/O.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -8,16 +8,16 @@ use crate::bundle::Inventory;
 use crate::digest::Digest;
 use crate::quantity;
 
-/// What the page says.
+/// The contents of the page.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct BillPage {
     pub name: String,
     pub release: Option<u64>,
-    /// Of the whole bundle.
+    /// The digest of the whole bundle.
     pub digest: String,
     pub arches: Vec<String>,
-    /// When the page was made.
+    /// When the page was generated.
     pub made: String,
     /// Version of kk.
     pub kk: String,
@@ -25,13 +25,13 @@ pub(super) struct BillPage {
     pub charts: Vec<BillEntry>,
     pub files: Vec<BillEntry>,
     pub images: Vec<BillImage>,
-    /// Whether anybody looked for packages inside images.
+    /// Whether the images were scanned for packages.
     pub read: bool,
-    /// What is inside images, each manifest once.
+    /// The contents of the images, once per manifest.
     pub contents: Vec<ImageContents>,
-    /// Packages inside images, each once.
+    /// The number of distinct packages in the images.
     pub packages: usize,
-    /// Those with the most things come first; an empty name stands for things without one.
+    /// Licenses with their counts, most frequent first. An empty name stands for items without a license.
     pub licenses: Vec<(String, usize)>,
 }
 
@@ -46,14 +46,14 @@ pub(super) struct BillEntry {
     pub sha256: String,
 }
 
-/// An image for one platform, or an artifact that runs on none.
+/// An image for one platform, or an artifact without a platform.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub(super) struct BillImage {
     pub name: String,
-    /// `linux/amd64`; of an artifact what it is.
+    /// `linux/amd64`, or the type of an artifact.
     pub platform: String,
     pub sha256: String,
-    /// Place in [`BillPage::contents`], from 1; none where nobody looked.
+    /// The 1-based position in [`BillPage::contents`]; `None` if the image was not scanned.
     pub contents: Option<usize>,
 }
 
@@ -76,7 +76,7 @@ pub(super) struct BillPackage {
     pub license: String,
 }
 
-/// A CycloneDX document, as far as it is shown. All of it may be hostile.
+/// The displayed parts of a CycloneDX document. All of it is untrusted.
 #[derive(Deserialize)]
 struct BillDocument {
     #[serde(default)]
@@ -170,10 +170,7 @@ impl BillComponent {
 }
 
 impl BillPage {
-    /// Of the document that goes with this inventory; `made` is in seconds since 1970.
-    ///
-    /// # Errors
-    /// It is no CycloneDX document.
+    /// Builds the page from this inventory's document; `made` is in seconds since 1970. Fails if the document is not CycloneDX.
     pub fn of(document: &[u8], inventory: &Inventory, digest: &Digest, made: i64) -> Result<Self, serde_json::Error> {
         let document: BillDocument = serde_json::from_slice(document)?;
         let read = document.metadata.properties.iter().any(|one| one.name == "kk:packages" && one.value == "read");
@@ -206,7 +203,7 @@ impl BillPage {
             let held = held.get(holder).copied().unwrap_or_default();
             held.iter().filter_map(|reference| known.get(reference.as_str()).copied())
         };
-        // Place in the contents by the reference of a manifest: an image may have several names.
+        // Positions in the contents by manifest reference, because an image may have several names.
         let mut seen: HashMap<&str, usize> = HashMap::new();
         for image in document.components.iter().filter(|one| one.property("kk:reference").is_some()) {
             let name = image.property("kk:reference").unwrap_or_default().to_owned();

@@ -1,4 +1,4 @@
-//! `kk artifact sbom`: what is inside a bundle and inside its images, for programs or as a page.
+//! `kk artifact sbom`: the contents of a bundle and of its images, as a machine-readable document or an HTML page.
 
 mod bill;
 #[cfg(test)]
@@ -23,23 +23,23 @@ use crate::jobs::bundle::open_bundle;
 use crate::language::Language;
 use crate::sbom::{self, Depth, MissingContent, Scanner};
 
-/// No bill of materials is larger than this many bytes.
+/// The maximum size of a bill of materials in bytes.
 const LARGEST: u64 = 1 << 30;
 
-/// No bill of materials with more bytes than this is made into a page: browsers give up long before.
+/// The maximum size in bytes of a bill of materials that is rendered as a page. Browsers fail well below it.
 const LARGEST_PAGED: usize = 256 << 20;
 
-/// What the bill of materials is written as.
+/// The output format of the bill of materials.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BillFormat {
     /// CycloneDX, in JSON.
     Document,
-    /// A page to look at and to print, in the language that is spoken.
+    /// A printable HTML page in the user's language.
     Page,
 }
 
 impl BillFormat {
-    /// The form that a file of this name has.
+    /// Returns the format that a file name implies.
     pub fn of_name(path: &Path) -> Self {
         match path.extension().is_some_and(|end| end.eq_ignore_ascii_case("html") || end.eq_ignore_ascii_case("htm")) {
             true => Self::Page,
@@ -48,7 +48,7 @@ impl BillFormat {
     }
 }
 
-/// The bill of materials that a bundle carries, or, where `anew` says how deep it should look, one that is made now.
+/// Returns the bundle's bill of materials or, if `anew` gives a depth, generates a new one.
 pub async fn run(
     paths: &[PathBuf],
     anew: Option<Depth>,
@@ -70,7 +70,7 @@ pub async fn run(
     making.await.map_err(|source| JobError::internal("the SBOM cannot be made", source))?
 }
 
-/// Writes it to a file.
+/// Writes the document to a file.
 pub fn write(path: &Path, document: &[u8]) -> Result<(), JobError> {
     files::write_whole(path, document, FileAccess::Readable)
 }
@@ -103,7 +103,7 @@ fn carried(bundle: &Bundle<Verified>) -> Result<Vec<u8>, JobError> {
     Ok(bytes)
 }
 
-/// Makes an SBOM from the content of a bundle. What a delta leaves out and nothing else provides is reported as unread.
+/// Generates an SBOM from the content of a bundle. Content that a delta omits and nothing else provides is reported as unread.
 pub fn made(bundle: &Bundle<Verified>, depth: Depth, events: &Events) -> Result<Vec<u8>, JobError> {
     let inventory = bundle.inventory();
     let files: BTreeMap<Digest, &str> = inventory.entries().map(|entry| (entry.sha256, entry.path.as_str())).collect();

@@ -10,16 +10,16 @@ use crate::sbom;
 
 const NOW: i64 = 1_795_000_000;
 
-/// What a bundle may say to break the page. None of it is to stand there as it is.
+/// Text that a bundle could use to break the page. It must never appear unescaped.
 const HOSTILE: &str = "</td></li><script>alert('x')</script>\"&\u{202e}";
 
 fn bill(document: &serde_json::Value, inventory: &Inventory) -> BillPage {
     let bill = BillPage::of(document.to_string().as_bytes(), inventory, &Digest::of(b"bundle"), NOW).unwrap();
-    // Whatever the release is.
+    // Make the page independent of the kk version.
     BillPage { kk: "0.1.0".into(), ..bill }
 }
 
-/// A document whose every text is this one, beside those that give it its shape.
+/// Builds a document with this text in every non-structural field.
 fn document(text: &str) -> serde_json::Value {
     let licenses = json!([{"license": {"name": text}}, {"expression": "MIT OR Apache-2.0"}]);
     let hashes = json!([{"alg": "BLAKE3", "content": "no"}, {"alg": "SHA-256", "content": text}]);
@@ -41,7 +41,7 @@ fn document(text: &str) -> serde_json::Value {
             thing("h", "library", json!([])),
             thing("i", "data", json!([property("kk:reference"), property("kk:artifactType")])),
         ],
-        // What holds itself, and what is nowhere, does no harm.
+        // Self-references and dangling references are harmless.
         "dependencies": [
             {"ref": "d", "dependsOn": ["f"]}, {"ref": "e", "dependsOn": ["f", "nowhere"]}, {"ref": "f", "dependsOn": ["f", "g", "h"]},
         ],
@@ -77,7 +77,7 @@ fn nothing_that_a_bundle_says_becomes_markup() {
     insta::assert_snapshot!(body);
 }
 
-/// What an export writes is what a page shows.
+/// The page shows the document that an export writes.
 #[test]
 fn the_document_of_a_bundle_fills_the_page() {
     let inventory = inventory();
@@ -92,7 +92,7 @@ fn the_document_of_a_bundle_fills_the_page() {
     assert!(page.contains("没有读取镜像里的软件包"));
 }
 
-/// Every tag is one of the template's and is closed in its place.
+/// Asserts that every tag comes from the template and is closed in the right place.
 pub fn check_markup(page: &str) {
     const KNOWN: &str = " html head meta title style body h1 h2 h3 p ul li a b i span label input output section table thead tbody \
                          tr th td div small script ";

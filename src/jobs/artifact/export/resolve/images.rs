@@ -1,4 +1,4 @@
-//! Images: what the lock says of them, else their registries.
+//! Resolves images from the lock, or else from their registries.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -35,7 +35,7 @@ impl Resolver<'_> {
             let image = Image { arches: wanted.arches.clone(), ..image.clone() };
             return Ok((LockedImage { image, attached: attached.clone() }, blobs));
         }
-        // Other platforms of the same image, unless the lock is to be recreated.
+        // Take further platforms from the same locked image, unless the lock is being recreated.
         let pinned = locked.map(|(_, locked)| reference.pinned(locked.image.digest));
         let asked_for = pinned.as_ref().unwrap_or(reference);
         match self.ask(asked_for, &wanted.selection).await {
@@ -78,7 +78,7 @@ impl Resolver<'_> {
         Ok(())
     }
 
-    /// An image from an archive on this machine. It is read again each time, as its user may have built it again.
+    /// Resolves an image from a local archive. The archive is read every time, because the user may have rebuilt the image.
     async fn saved(&self, wanted: &WantedImage, archive: &Path) -> LocatedFile<(LockedImage, Vec<ResolvedBlob>)> {
         let (reference, path, cache) = (wanted.reference.clone(), archive.to_owned(), self.cache.clone());
         let reading = tokio::task::spawn_blocking(move || saved::read(&path, &reference, &cache)).await;
@@ -113,12 +113,12 @@ impl Resolver<'_> {
         });
         let blobs = blobs.collect();
         let image = Image { arches: wanted.arches.clone(), ..image };
-        // A registry has nothing to do with it, so nothing is attached to it.
+        // The image does not come from a registry, so it has no attachments.
         Ok((LockedImage { image, attached: Some(Vec::new()) }, blobs))
     }
 
-    /// Fetches the indexes and manifests of a locked image that are not here. They are small, and without them nothing else of it is needed:
-    /// an image that its registry has no more is told of with all others.
+    /// Fetches the uncached indexes and manifests of a locked image. They are small, and fetching them now reports an image that its
+    /// registry has dropped together with all other errors.
     async fn documents(&self, name: &str, blobs: &[ResolvedBlob]) -> LocatedFile<()> {
         for ResolvedBlob { blob, reference, .. } in blobs.iter().filter(|blob| blob.document) {
             let fetching = async {
@@ -137,13 +137,13 @@ impl Resolver<'_> {
         Ok(())
     }
 
-    /// What the lock names and the registry has no more.
+    /// Builds the finding for a locked item that the registry no longer has.
     fn gone(&self, name: &str, target: &str) -> ExportFinding {
         let lock = self.lock_path.display();
         ExportFinding::gone(format!("{name}: the registry no longer has {target} of {lock}"))
     }
 
-    /// The images, and as images of their own what is attached to them, where that is to be carried.
+    /// Returns the images plus, if requested, their attachments as separate images.
     pub(super) async fn with_attached(
         &self,
         mut images: Vec<(LockedImage, Vec<ResolvedBlob>)>,
@@ -155,12 +155,12 @@ impl Resolver<'_> {
             return images;
         };
         for (LockedImage { image, attached }, _) in &mut images {
-            // One that must be signed, and was not when the lock was made, may be signed by now.
+            // An image that must be signed, and was unsigned when the lock was written, may be signed by now.
             let must_be_signed = signatures.required.iter().any(|one| image.reference.starts_with(&one.prefix));
             *attached = attached.take().filter(|known| !known.is_empty() || !must_be_signed);
         }
         let found = sift(self.all(images.iter().map(|(image, _)| self.attached(image))).await, findings);
-        // The manifest may name some of them itself.
+        // The manifest may already list some of them.
         let listed: BTreeSet<String> = images.iter().map(|(one, _)| one.image.reference.clone()).collect();
         let further = found.iter().flatten().filter(|reference| !listed.contains(&reference.to_string()));
         let references: BTreeSet<Reference> = further.cloned().collect();
@@ -178,7 +178,7 @@ impl Resolver<'_> {
         images
     }
 
-    /// What the lock says, else the registry.
+    /// Returns an image's attachments from the lock, or else from the registry.
     async fn attached(&self, locked: &LockedImage) -> LocatedFile<Vec<Reference>> {
         let named = |text: &str| text.parse::<Reference>().map_err(|error| ExportFinding::told(error.to_string()));
         let LockedImage { image, attached: known } = locked;
@@ -200,7 +200,7 @@ impl Resolver<'_> {
         resolve(&client, &repository, reference, wanted).await
     }
 
-    /// Documents are here already, so they go into the cache at once.
+    /// The documents are already downloaded, so they go into the cache immediately.
     fn keep(
         &self,
         wanted: &WantedImage,
@@ -224,7 +224,7 @@ impl Resolver<'_> {
     }
 }
 
-/// Names the image and what it is there for; and how the manifest says that this is enough, where some of it was asked for.
+/// Builds the message: the image, its available platforms and, if some requested ones exist, how to accept only those in the manifest.
 fn missing_platform(image: &str, missing: &[String], available: Vec<String>, wanted: &PlatformSelection) -> String {
     let asked = match wanted {
         PlatformSelection::Platforms(asked) => asked.as_slice(),
@@ -240,12 +240,12 @@ fn missing_platform(image: &str, missing: &[String], available: Vec<String>, wan
     }
 }
 
-/// Whether the lock has exactly what is asked of an image.
+/// Whether the lock has exactly the requested platforms of an image.
 fn covers(image: &Image, wanted: &PlatformSelection) -> bool {
     let has_all = image.arches == [ALL];
     let asked = match wanted {
         PlatformSelection::Platforms(asked) if !has_all => asked,
-        // An artifact has been carried as a whole, whatever was asked.
+        // An artifact is always bundled whole, whatever was requested.
         PlatformSelection::Platforms(_) => return image.platforms.is_empty(),
         PlatformSelection::All => return has_all,
     };

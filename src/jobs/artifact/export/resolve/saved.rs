@@ -1,5 +1,5 @@
-//! Images of this machine, from the archives that `docker save` and `podman save` write (Docker's image specification v1.2, "Combined Image
-//! JSON + Filesystem Changeset Format").
+//! Local images, from archives written by `docker save` and `podman save` (Docker's image specification v1.2, "Combined Image JSON +
+//! Filesystem Changeset Format").
 
 use std::collections::BTreeMap;
 use std::io::{self, Read};
@@ -22,12 +22,12 @@ const INDEX: &str = "application/vnd.oci.image.index.v1+json";
 const CONFIG: &str = "application/vnd.oci.image.config.v1+json";
 const LAYER: &str = "application/vnd.oci.image.layer.v1.tar";
 
-/// So many entries of an index are looked at.
+/// The maximum number of index entries that are examined.
 const MOST_PLATFORMS: usize = 64;
 
 type Files = BTreeMap<PathBuf, SavedFile>;
 
-/// Why an archive does not give an image.
+/// Why no image can be read from an archive.
 #[derive(Debug, thiserror::Error)]
 pub enum SavedError {
     #[error("it cannot be read")]
@@ -56,7 +56,7 @@ struct Saved {
     layers: Vec<String>,
 }
 
-/// A file of the archive: what it holds, or the file that it stands for.
+/// A file in the archive: its cached content, or the target of a link.
 enum SavedFile {
     Kept { cached: Cached, is_gzip: bool },
     Link(PathBuf),
@@ -70,7 +70,7 @@ pub(super) struct SavedImage {
     blobs: Vec<LockedBlob>,
 }
 
-/// Puts an image into the cache, as a registry would have it: the platform of `manifest.json` first, then the others of the archive.
+/// Stores an image in the cache in registry form: the platform in `manifest.json` first, then the archive's other platforms.
 pub(super) fn read(archive: &Path, reference: &Reference, cache: &Cache) -> Result<Vec<SavedImage>, SavedError> {
     let (index, files) = unpack(archive, cache)?;
     let saved = choose(serde_json::from_slice(&index)?, reference)?;
@@ -81,7 +81,7 @@ pub(super) fn read(archive: &Path, reference: &Reference, cache: &Cache) -> Resu
     Ok([first].into_iter().chain(others.filter(|other| other.platform.os != "unknown")).collect())
 }
 
-/// One image of these platforms, with its blobs.
+/// Combines these platforms into one image, and returns it with its blobs.
 pub(super) fn join(
     reference: &Reference,
     platforms: &[&SavedImage],
@@ -144,7 +144,7 @@ fn one_platform(files: &Files, saved: &Saved, cache: &Cache) -> Result<SavedImag
     Ok(SavedImage { platform, blobs })
 }
 
-/// With the containerd image store, Docker names one platform in `manifest.json`, and `index.json` leads to an index of all.
+/// With the containerd image store, Docker lists one platform in `manifest.json`, and `index.json` points to an index of all platforms.
 fn other_platforms(files: &Files, saved: &Saved) -> Vec<Saved> {
     let path = |digest: &Digest| format!("blobs/sha256/{}", digest.hex());
     let content = |path: &str| manifest::read(&document(files, path).ok()?, "").ok();
@@ -167,7 +167,7 @@ fn other_platforms(files: &Files, saved: &Saved) -> Vec<Saved> {
     own.into_iter().flatten().filter(|one| one.config != saved.config).collect()
 }
 
-/// Keeps all files of the archive, by their paths, and gives `manifest.json`.
+/// Caches all files of the archive. Returns `manifest.json` and the files by path.
 fn unpack(archive: &Path, cache: &Cache) -> Result<(Vec<u8>, Files), SavedError> {
     let (mut index, mut files) = (None, BTreeMap::new());
     let mut entries = tar::Archive::new(unpacked(archive)?);
@@ -197,7 +197,7 @@ fn unpack(archive: &Path, cache: &Cache) -> Result<(Vec<u8>, Files), SavedError>
     Ok((index.ok_or(SavedError::Form)?, files))
 }
 
-/// The image of this name; where the archive has one alone, that one, whatever its name is.
+/// Selects the image with this name, or the only image in the archive regardless of its name.
 fn choose(mut all: Vec<Saved>, reference: &Reference) -> Result<Saved, SavedError> {
     let is_it = |name: &String| name.parse::<Reference>().is_ok_and(|name| name == *reference);
     if let Some(at) = all.iter().position(|one| one.repo_tags.iter().flatten().any(is_it)) {
@@ -213,7 +213,7 @@ fn choose(mut all: Vec<Saved>, reference: &Reference) -> Result<Saved, SavedErro
 fn find<'f>(files: &'f Files, path: &str) -> Result<(&'f Cached, bool), SavedError> {
     let missing = || SavedError::Missing { path: printable::value(path) };
     let mut at = PathBuf::from(path);
-    // A link leads to a file, and no further.
+    // Follow at most one link.
     for _ in 0..2 {
         match files.get(&at).ok_or_else(missing)? {
             SavedFile::Kept { cached, is_gzip } => return Ok((cached, *is_gzip)),
@@ -223,7 +223,7 @@ fn find<'f>(files: &'f Files, path: &str) -> Result<(&'f Cached, bool), SavedErr
     Err(missing())
 }
 
-/// A path without `..` in its middle.
+/// Resolves the `..` components of a path.
 fn plain(path: &Path) -> PathBuf {
     let mut plain = PathBuf::new();
     for part in path.components() {
@@ -318,7 +318,7 @@ mod tests {
         assert_eq!((blobs[2].digest, blobs[3].digest), (Digest::of(b"layer"), Digest::of(b"layer")));
         assert!(blobs.iter().all(|blob| cache.find(&blob.digest).unwrap().is_some()));
         assert_eq!(blobs[0].digest, image.digest);
-        // The same archive is the same image.
+        // The same archive yields the same image.
         assert_eq!(read_all(&path, &reference, &cache).0, image);
 
         let said =
