@@ -39,7 +39,7 @@ impl Inputs<'_> {
             .ok_or_else(|| InstallError::MissingImage { reference: format!("{repository}:…") })
     }
 
-    /// Returns the tag of the bundle's image in this repository, such as `ghcr.io/flannel-io/flannel`; the highest if there are several.
+    /// Returns the bundle's image in this repository, such as `ghcr.io/flannel-io/flannel`; the highest if there are several.
     pub fn image_in(&self, repository: &str) -> Result<&str, InstallError> {
         image_in(self.inventory, repository)
             .ok_or_else(|| InstallError::MissingImage { reference: format!("{repository}:…") })

@@ -1,4 +1,4 @@
-//! `kk cri migrate`: nodes with Docker get containerd.
+//! `kk cri migrate`: migrates nodes from Docker to containerd.
 
 use std::time::Duration;
 
@@ -12,11 +12,11 @@ use crate::plan::migrate::{NodesToMigrate, migrate};
 use crate::run::Command;
 use crate::say;
 
-/// Which nodes move, and how long emptying one may take.
+/// The nodes to migrate, and the drain timeout.
 pub struct Migration {
     pub which: NodesToMigrate,
     pub drain: Duration,
-    /// Delete pods too that nothing starts again elsewhere.
+    /// Also delete pods that have no controller.
     pub force: bool,
 }
 

@@ -1,4 +1,4 @@
-//! `kk history`: what was done on a site, from its journals. Nothing is locked and nothing is made.
+//! `kk history`: the runs on a site, from its journals. Takes no lock and creates nothing.
 
 use std::path::{Path, PathBuf};
 
@@ -12,13 +12,13 @@ use crate::run::history::{self, PastRun};
 use crate::run::timeline::Timeline;
 use crate::site::Site;
 
-/// All runs, the first one first.
+/// Returns all runs, oldest first.
 pub fn list(cluster: &WhichCluster) -> Result<Vec<PastRun>, JobError> {
     let folder = Site::journal_of(&cluster.read()?)?;
     history::list(&folder).map_err(unread(&folder))
 }
 
-/// One run.
+/// Returns the run with this number.
 pub fn show(cluster: &WhichCluster, number: u32) -> Result<PastRun, JobError> {
     let runs = list(cluster)?;
     let last = runs.last().map(|run| run.number);
@@ -31,7 +31,7 @@ pub fn show(cluster: &WhichCluster, number: u32) -> Result<PastRun, JobError> {
     })
 }
 
-/// When the steps of the last run began and ended. Runs that did nothing on hosts are passed over.
+/// Returns the start and end times of the last run's steps. Runs that did nothing on hosts are skipped.
 pub fn timeline(cluster: &WhichCluster) -> Result<Timeline, JobError> {
     let runs = list(cluster)?;
     let last = runs.iter().rev().find_map(|run| Timeline::of(run).filter(|timeline| !timeline.steps.is_empty()));
@@ -47,18 +47,18 @@ pub struct JournalCheck {
     pub receipts: Vec<KnownReceipt>,
 }
 
-/// A receipt that left the site, and whether the journals still have what it saw.
+/// A receipt issued by the site, and whether the journals still contain the state that it recorded.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct KnownReceipt {
-    /// As it was named.
+    /// The path as given.
     pub receipt: String,
-    /// `None`: it is of an earlier `kk`, and says nothing of the journals.
+    /// `None` if the receipt is from an earlier `kk`, which did not record the journals.
     pub fits: Option<bool>,
 }
 
 impl JournalCheck {
-    /// An error where somebody changed the journals.
+    /// Fails if the journals were modified.
     pub fn verdict(&self) -> Result<(), JobError> {
         let receipts = self.receipts.iter().filter(|one| one.fits == Some(false)).count();
         if self.journals.faults.is_empty() && receipts == 0 {
@@ -69,7 +69,7 @@ impl JournalCheck {
     }
 }
 
-/// Whether the journals are as they were written, and have all that these receipts saw.
+/// Checks that the journals are unmodified and contain everything that these receipts recorded.
 pub fn verify(cluster: &WhichCluster, receipts: &[PathBuf]) -> Result<JournalCheck, JobError> {
     let folder = Site::journal_of(&cluster.read()?)?;
     let journals = chain::verify(&folder).map_err(unread(&folder))?;

@@ -1,4 +1,4 @@
-//! `kk host serve` and `kk host fetch`: the two ends of a file's way from host to host.
+//! `kk host serve` and `kk host fetch`: the two ends of a host-to-host file transfer.
 
 use std::io;
 use std::net::{IpAddr, SocketAddr};
@@ -11,19 +11,19 @@ use crate::error::{JobError, Kind};
 use crate::peer::{self, Fetch, PeerToken, Serve};
 use crate::probe;
 
-/// A server whose run is silent for so long is given up: the run's connection ends it sooner in every case but one, where
-/// the operator's machine is gone and the host has not heard of it.
+/// The server's idle timeout. The run's connection normally stops it sooner, unless the operator's machine disappears without the host
+/// noticing.
 const IDLE: Duration = Duration::from_secs(3600);
 
-/// What `serve` was asked to do.
+/// The options of `kk host serve`.
 pub struct ServeOptions {
     pub folder: PathBuf,
     pub listen: IpAddr,
-    /// The port is written here once the server answers.
+    /// The file that the port is written to once the server is listening.
     pub tell: PathBuf,
 }
 
-/// What `fetch` was asked to do.
+/// The options of `kk host fetch`.
 pub struct FetchOptions {
     pub from: SocketAddr,
     /// 64 hex digits.
@@ -32,7 +32,7 @@ pub struct FetchOptions {
     pub to: PathBuf,
 }
 
-/// Serves until nobody has wanted anything for long.
+/// Serves until the idle timeout expires.
 pub fn serve(options: ServeOptions) -> Result<(), JobError> {
     let token = token()?;
     let tell = |address: SocketAddr| {
@@ -55,7 +55,7 @@ fn token() -> Result<PeerToken, JobError> {
         .map_err(|source| JobError::new(Kind::Usage, "no token is given").because(source))
 }
 
-/// Runs the checks of a request. Without one, answers those of other pods until it is killed.
+/// Runs the checks of a request. Without a request, responds to the checks of other pods until it is killed.
 pub fn probe(request: Option<&str>) -> Result<Option<probe::Answer>, JobError> {
     let Some(request) = request else {
         return probe::agent::serve()

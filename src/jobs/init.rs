@@ -1,4 +1,4 @@
-//! `kk init os` and `kk init registry`: an installation that ends early. A later one finds done what was done here.
+//! `kk init os` and `kk init registry`: partial installations. A later installation skips what they have done.
 
 use std::path::PathBuf;
 
@@ -58,7 +58,7 @@ pub async fn registry(driver: &Driver, options: &InstallationOptions) -> Result<
     })
 }
 
-/// On its host the registry listens by now. What counts is that it takes the site's account from here, as for a push.
+/// The registry already listens on its host. Checks that it accepts the site's account from this machine, as a push requires.
 async fn refuse_silence(instance: Instance, installation: &Installation) -> Result<(), JobError> {
     let Instance { mut access, runs_on } = instance;
     let message = format!("the registry {} runs, but cannot be used from this machine", access.host);

@@ -35,32 +35,32 @@ use crate::trust::receipt::DeliveryState;
 
 pub(super) use settings::refuse_fixed;
 
-/// What the command was asked to do.
+/// The options of a command that installs from a bundle.
 pub struct InstallationOptions {
     pub cluster_file: PathBuf,
-    /// What is to be in that file, where it is not written yet.
+    /// The text of the cluster file, if it is not written yet.
     pub draft: Option<String>,
-    /// The bundle, or the parts of one; see [`open_bundle::open_bundle`]. Where it is empty, [`default_bundle::find`] finds one.
+    /// The bundle, or the parts of one; see [`open_bundle::open_bundle`]. If empty, [`default_bundle::find`] finds one.
     pub bundle: Vec<PathBuf>,
     pub push_images: bool,
-    /// Take a bundle of a lower release than the site has.
+    /// Accept a bundle with a lower release number than the site's.
     pub allow_downgrade: bool,
-    /// Install packages of the operating system that hosts lack.
+    /// Install the operating system packages that hosts lack.
     pub with_packages: bool,
 }
 
-/// The cluster file and the bundle that it is to be made from, proven; no host was asked yet.
+/// The cluster file and its verified bundle, before any host is contacted.
 pub(super) struct OpenedInstallation {
     extent: InstallExtent,
     pub cluster: Cluster,
-    /// Where the bundle lies.
+    /// The paths of the bundle.
     bundle_paths: Vec<PathBuf>,
     pub bundle: Arc<Bundle<Verified>>,
     approval: AcceptedBundle,
 }
 
 impl OpenedInstallation {
-    /// Reads the one, verifies the other.
+    /// Reads the cluster file and verifies the bundle.
     pub async fn of(extent: InstallExtent, options: &InstallationOptions, events: &Events) -> Result<Self, JobError> {
         let mut cluster = match &options.draft {
             Some(text) => files::drafted(&options.cluster_file, text)?,
@@ -74,7 +74,7 @@ impl OpenedInstallation {
         if matches!(extent, InstallExtent::Registry | InstallExtent::Cluster) {
             supplied_certificates::refuse_unfit(&cluster)?;
         }
-        // Of an application, the version that runs says what is older.
+        // For an application, the running version decides what is a downgrade.
         let any_release = options.allow_downgrade || extent == InstallExtent::Application;
         let demand = Demand::of_site(&cluster, any_release, events)?;
         let bundle_paths = match options.bundle.is_empty() {
@@ -127,17 +127,17 @@ impl OpenedInstallation {
     }
 }
 
-/// An installation that is yet to be planned: the bundle is proven, the hosts were looked at.
+/// An installation that is ready to be planned: the bundle is verified and the hosts are inspected.
 pub(super) struct Installation {
     extent: InstallExtent,
     pub cluster: Cluster,
     pub connected: Connected,
     bundle_paths: Vec<PathBuf>,
     pub bundle: Arc<Bundle<Verified>>,
-    /// What the cluster says of its settings, once it was asked; `None` where it does not run yet, or does not answer.
+    /// The cluster's settings, once queried; `None` if it does not exist yet or does not respond.
     live: Option<LiveCluster>,
     approval: AcceptedBundle,
-    /// What a delta bundle leaves out and nobody here holds.
+    /// Content that a delta bundle omits and that is not available locally.
     lacking: Vec<ExpectedContent>,
 }
 
@@ -162,44 +162,45 @@ impl Installation {
         Ok(installation)
     }
 
-    /// Refuses a bundle that does not suffice for such a cluster on these hosts.
+    /// Rejects a bundle that is insufficient for this cluster on these hosts.
     pub fn refuse_missing(&self, cluster: &Cluster) -> Result<(), JobError> {
         missing_content::refuse(self.extent, cluster, self.bundle.inventory(), &self.connected.facts)
     }
 
-    /// The checks of the hosts before any is changed.
+    /// Runs the host checks before any host is changed.
     pub fn check_hosts(&mut self) -> Result<(), JobError> {
         facts::preflight(self.extent, &self.cluster, self.bundle.inventory(), &mut self.connected)
     }
 
-    /// The checks of the hosts. Also fails if a cluster or a registry stands and its CAs are not on this machine: new ones would be made.
+    /// Runs the host checks. Also fails if a cluster or registry exists but its CAs are not on this machine, because new ones would be
+    /// generated.
     pub fn preflight(&mut self) -> Result<(), JobError> {
         self.check_hosts()?;
         let Connected { facts, .. } = &self.connected;
-        // Of a host that was left out nothing is known; it may be as bare as the others.
+        // Nothing is known about a skipped host; it may be as bare as the others.
         let joined = facts.values().any(|facts| HostFindings::of(&self.cluster, facts).node == NodeState::Joined);
         let own = self.connected.facts_within(self.extent, &self.cluster);
         let units =
             services(ConcernHosts::Registry).into_iter().map(|name| format!("{name}.service")).collect::<Vec<_>>();
         let serves = || own.values().any(|facts| units.iter().any(|unit| facts.kk_units.contains(unit)));
         if joined || (self.extent == InstallExtent::Registry && serves()) {
-            // Hosts believe in the authorities of the site that made them. Without it, new ones would be made here.
+            // Hosts trust the CAs of the site that installed them. Without its directory, new CAs would be generated here.
             Site::of_cluster(&self.cluster)?;
         }
         Ok(())
     }
 
-    /// What was found on all hosts; those that were left out are taken for members.
+    /// Returns the findings for all hosts. Skipped hosts are assumed to be members.
     pub fn found(&self) -> BTreeMap<String, HostFindings> {
         facts::all_found(&self.cluster, self.bundle.inventory(), &self.connected)
     }
 
-    /// The release of etcd that the bundle brings.
+    /// Returns the etcd version in the bundle.
     pub fn etcd_version(&self) -> Option<&str> {
         self.bundle.inventory().versions("etcd").last().copied()
     }
 
-    /// What is made of the cluster file, the bundle, the hosts and the keys of the site: a plan.
+    /// Calls `make`, which typically builds a plan, with the cluster file, the bundle, the hosts and the site's keys.
     pub fn with_inputs<T>(&self, make: impl FnOnce(&Inputs) -> Result<T, InstallError>) -> Result<T, JobError> {
         let materials = self.connected.site.materials(&self.cluster)?;
         materials
@@ -207,7 +208,7 @@ impl Installation {
             .map_err(no_plan)
     }
 
-    /// The addons of the cluster file, from the bundle and from beside the file.
+    /// Returns the releases for the cluster file's addons, from the bundle and from files next to the cluster file.
     pub async fn releases(&self) -> Result<Vec<Release>, JobError> {
         let charts = registry_charts::fetch(&self.cluster, &self.connected).await?;
         let pages = match self.cluster.spec.monitoring.enabled {
@@ -224,7 +225,7 @@ impl Installation {
         scripts::scripts(&self.cluster, self.bundle.inventory())
     }
 
-    /// Of what a delta bundle leaves out, refuses what neither this site nor the registry of this plan holds.
+    /// Fails if content omitted by a delta bundle is neither at this site nor in this plan's registry.
     pub async fn refuse_lacking(&self, plan: &Plan) -> Result<(), JobError> {
         let (inventory, lacking) = (self.bundle.inventory(), self.lacking.clone());
         let Connected { hosts, events, .. } = &self.connected;
@@ -233,37 +234,37 @@ impl Installation {
             keep_used(plan, inventory, &mut lacking);
         }
         if self.extent == InstallExtent::Application && !lacking.is_empty() {
-            // Hosts have Helm from the version before.
+            // Hosts already have Helm from the previous version.
             let held = self.connected.survey(plan).await?.held(plan);
             lacking.retain(|content| !held.contains(&content.sha256));
         }
         delta_content::refuse_lacking(inventory, &lacking)
     }
 
-    /// What a plan would change, as the hosts and the registry are now; nothing is changed.
+    /// Previews what a plan would change, given the current state of the hosts and the registry. Read-only.
     pub async fn would_change(&self, plan: &Plan) -> Result<Preview, JobError> {
         let mut survey = self.connected.survey(plan).await?;
         survey.operator.extend(push::lacking_images(plan, &self.bundle, &self.connected.hosts).await);
         Ok(Preview::new(plan, &survey))
     }
 
-    /// Keeps on record that the bundle was accepted, before it is put to use.
+    /// Records that the bundle was accepted, before it is used.
     pub fn accept(&self) -> Result<(), JobError> {
         self.approval.record(&self.connected.site)
     }
 
-    /// By whom the bundle is signed, where that was demanded.
+    /// Returns the bundle's signer, if a signature was required.
     pub fn signer(&self) -> Option<String> {
         self.approval.signer()
     }
 
-    /// Keeps on record what came of the bundle.
+    /// Records the result of the delivery.
     pub fn delivered(&self, result: DeliveryState) -> Result<(), JobError> {
         let signer = self.approval.signer();
         self.connected.site.delivered(self.bundle.inventory(), signer, result, &self.bundle_paths).map(drop)
     }
 
-    /// Drops the hosts that were left out from the plan, checks that the registry and the bundle can serve it, and proposes it.
+    /// Removes skipped hosts from the plan, checks that the registry and the bundle can serve it, and proposes it.
     pub async fn propose<'plan: 'job, 'job>(
         &'job self,
         plan: &'plan mut Plan,
@@ -289,14 +290,14 @@ impl Installation {
         let mut approval = driver.approve(&self.connected, self.propose(plan, question).await?.later(later)).await?;
         self.accept()?;
         self.execute(approval.next_plan()?).await?;
-        // A part of an installation is not a delivery that a receipt could attest.
+        // A partial installation is not a delivery that a receipt could attest.
         if self.extent == InstallExtent::Cluster && self.connected.command != Command::AddonApply {
             self.delivered(DeliveryState::Installed)?;
         }
         Ok(approval)
     }
 
-    /// Runs a plan with the bundle, and leaves out the hosts that fail in it from now on.
+    /// Runs a plan with the bundle. Hosts that fail in it are skipped from then on.
     pub async fn execute(&mut self, plan: ApprovedPlan<'_>) -> Result<RunSummary, JobError> {
         let run = plan.with(supplies(&self.bundle, &self.connected)).execute(&self.connected).await?;
         self.connected.left_out.add_failed(&run.left_out);
@@ -304,12 +305,12 @@ impl Installation {
     }
 }
 
-/// The error where planners refuse.
+/// Wraps a planning error.
 pub(super) fn no_plan(source: InstallError) -> JobError {
     JobError::new(Kind::File, "no plan can be made").because(source)
 }
 
-/// Only a registry can be left out of a cluster file.
+/// Only the registry hosts are optional in a cluster file.
 fn refuse_no_hosts(extent: InstallExtent, cluster: &Cluster) -> Result<(), JobError> {
     if !extent.hosts(cluster).is_empty() {
         return Ok(());
@@ -318,13 +319,13 @@ fn refuse_no_hosts(extent: InstallExtent, cluster: &Cluster) -> Result<(), JobEr
     Err(JobError::new(Kind::File, message).hint("name the host that is to be the registry in spec.roleGroups.registry"))
 }
 
-/// The hosts that are reached and looked at. In a cluster that stands these are all: to which of its control planes the
-/// endpoint leads depends on which are nodes.
+/// Returns the hosts to connect to and inspect. In an existing cluster these are all hosts, because the control plane behind the endpoint
+/// depends on which hosts are nodes.
 fn looked_at<'a>(extent: InstallExtent, cluster: &'a Cluster, site: &Site) -> Vec<&'a Host> {
     if site.kubeconfig().is_file() { cluster.spec.hosts.iter().collect() } else { extent.hosts(cluster) }
 }
 
-/// Leaves of what a delta bundle lacks that which this plan would use.
+/// Reduces the content that a delta bundle lacks to what this plan would use.
 fn keep_used(plan: &Plan, inventory: &Inventory, lacking: &mut Vec<ExpectedContent>) {
     let mut used: HashSet<Digest> = HashSet::new();
     for task in plan.stages.iter().flat_map(|stage| &stage.tasks) {

@@ -1,4 +1,4 @@
-//! `kk create cluster`: from bare hosts to a cluster. `kk apply` and `kk add nodes` do the same for a cluster that stands.
+//! `kk create cluster`: turns bare hosts into a cluster. `kk apply` and `kk add nodes` do the same for an existing cluster.
 
 use std::collections::BTreeMap;
 
@@ -16,8 +16,8 @@ use crate::site::summary::ClusterSummary;
 
 pub use super::newcomers::InstallVerb;
 
-/// Installs a cluster, or brings one that runs to what its file says; hosts that are new there join it. Verifies, checks, plans,
-/// asks, runs.
+/// Installs a cluster, or reconciles a running one with its file and joins new hosts. Verifies, checks, plans, asks for confirmation, and
+/// runs.
 pub async fn install(
     driver: &Driver,
     verb: InstallVerb,
@@ -45,8 +45,8 @@ pub async fn install(
     Ok(ClusterSummary::of(&installation.cluster, &installation.connected).await)
 }
 
-/// Nodes that run another release than the cluster file names are not changed in passing: that is an upgrade, with all that
-/// goes before one, or a way back that does not exist.
+/// Rejects nodes whose version differs from the cluster file's. That change is either an upgrade, which has its own checks, or a downgrade,
+/// which is not supported.
 fn refuse_other_release(cluster: &Cluster, facts: &BTreeMap<String, Facts>) -> Result<(), JobError> {
     let wanted = &cluster.spec.kubernetes.version;
     let others = running(facts, |facts| facts.kubelet.clone().filter(|found| found != wanted));
@@ -62,8 +62,8 @@ fn refuse_other_release(cluster: &Cluster, facts: &BTreeMap<String, Facts>) -> R
         .hint("for a newer release use kk upgrade; otherwise set spec.kubernetes.version to the running release"))
 }
 
-/// Members that run another minor release of etcd than the bundle has are not changed in passing: all members go from one to the next
-/// together, one after the other.
+/// Rejects members whose etcd minor version differs from the bundle's. All members must move to the next minor version together, one at a
+/// time.
 fn refuse_other_etcd(wanted: Option<&str>, facts: &BTreeMap<String, Facts>) -> Result<(), JobError> {
     let Some(wanted) = wanted else { return Ok(()) };
     let others = running(facts, |facts| {
@@ -79,7 +79,7 @@ fn refuse_other_etcd(wanted: Option<&str>, facts: &BTreeMap<String, Facts>) -> R
         .hint("upgrade etcd with kk upgrade, or use the bundle that the cluster was installed from"))
 }
 
-/// "node1 runs v1.35.4", for each host of which something is picked.
+/// Returns "node1 runs v1.35.4" for each host for which `pick` returns a value.
 fn running(facts: &BTreeMap<String, Facts>, pick: impl Fn(&Facts) -> Option<String>) -> Vec<String> {
     facts.iter().filter_map(|(host, facts)| Some(format!("{host} runs {}", pick(facts)?))).collect()
 }

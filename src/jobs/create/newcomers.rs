@@ -1,4 +1,4 @@
-//! Hosts that the cluster file names and that are not part of the cluster yet.
+//! Hosts in the cluster file that are not part of the cluster yet.
 
 use std::collections::BTreeMap;
 
@@ -9,18 +9,18 @@ use crate::install::{EtcdState, HostFindings, NodeState};
 use crate::run::Command;
 use crate::say;
 
-/// The commands that install: each asks another question, and the work is the same.
+/// The installing commands. They do the same work, but ask different confirmation questions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum InstallVerb {
     CreateCluster,
     /// For a cluster whose file has changed.
     Apply,
-    /// For a cluster that stands and whose file names new hosts.
+    /// For an existing cluster whose file lists new hosts.
     AddNodes,
 }
 
 impl InstallVerb {
-    /// The command of this name.
+    /// Returns the corresponding command.
     pub fn command(self) -> Command {
         match self {
             Self::CreateCluster => Command::CreateCluster,
@@ -30,7 +30,7 @@ impl InstallVerb {
     }
 }
 
-/// What the user is asked before anything is changed. Refuses to add nodes where there is no cluster to add them to.
+/// Builds the confirmation prompt shown before any change. Refuses to add nodes if there is no cluster.
 pub fn question(
     verb: InstallVerb,
     cluster: &Cluster,
@@ -58,7 +58,7 @@ pub fn question(
             }
         };
     }
-    // A new etcd would be empty, and the cluster's objects gone with the old one.
+    // A new etcd would be empty, and the cluster's objects would be lost with the old one.
     let members = cluster.etcd_hosts();
     if !members.is_empty() && members.iter().all(|host| state(host).is_none_or(|found| found.etcd == EtcdState::Absent))
     {

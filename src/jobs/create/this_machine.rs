@@ -1,5 +1,5 @@
-//! `kk create cluster` without a cluster file: a whole cluster on the machine where `kk` runs. What is left to do is to write
-//! the file; all else is an installation like any other.
+//! `kk create cluster` without a cluster file: a complete cluster on the machine where `kk` runs. This module only writes the file; the
+//! rest is a normal installation.
 
 use std::net::IpAddr;
 use std::path::{Path, PathBuf};
@@ -16,32 +16,32 @@ use crate::jobs::bundle::open_bundle;
 use crate::plan::{InstallExtent, suffice};
 use crate::{files, say, yaml};
 
-/// The file that is written, and found again by the next run.
+/// The cluster file that is written, and reused by the next run.
 pub const FILE: &str = "cluster.yaml";
-/// As `kk artifact export` names a bundle.
+/// The default bundle name of `kk artifact export`.
 const BUNDLE: &str = "kubekey-artifact.tar.gz";
-/// The name of a machine that has none by which others could call it.
+/// The name for a machine that has no usable hostname.
 const UNNAMED: &str = "node1";
-/// So many files of the directory are looked at for one that is a cluster file.
+/// The maximum number of files in the directory that are checked for a cluster file.
 const LOOKED_AT: usize = 200;
 
-/// What the command line says about the cluster, for lack of a file.
+/// The cluster options from the command line, used in place of a file.
 #[derive(Clone, Debug, Default)]
 pub struct NewClusterChoices {
     pub address: Option<IpAddr>,
-    /// As the user writes it: `v1.34.3`, `1.34.3`.
+    /// As given by the user: `v1.34.3`, `1.34.3`.
     pub version: Option<String>,
     pub container_manager: Option<ContainerManager>,
     pub local_storage: bool,
-    /// Neither monitoring nor logging.
+    /// Install neither monitoring nor logging.
     pub skip_addons: bool,
 }
 
-/// What an installation begins with.
+/// The inputs for the installation.
 #[derive(Debug)]
 pub struct PreparedMachine {
     pub cluster_file: PathBuf,
-    /// The text of the file, where it is not to be written.
+    /// The text of the cluster file, if it is not written to disk.
     pub draft: Option<String>,
     pub bundle: Vec<PathBuf>,
 }
@@ -88,10 +88,8 @@ pub async fn prepare(
     Ok(PreparedMachine { cluster_file, draft: (!keep).then_some(text), bundle })
 }
 
-/// The cluster of the file that an earlier run has written here.
-///
-/// # Errors
-/// There is a cluster file for other hosts: who has one means it, and must name it.
+/// Returns the cluster from the file that an earlier run wrote here. Fails if there is a cluster file for other hosts: the user probably
+/// means that one, and must specify it.
 fn written_before(file: &Path) -> Result<Option<Cluster>, JobError> {
     if file.symlink_metadata().is_ok() {
         let cluster = files::cluster(file)?;
@@ -131,7 +129,7 @@ fn no_bundle() -> JobError {
         .hint("to install other hosts than this machine, name a cluster file with -f; kk create config writes one")
 }
 
-/// The file is what counts from the second run on. What the command line says otherwise is not passed over.
+/// From the second run on, the file is authoritative. Conflicting command line options are rejected rather than ignored.
 fn refuse_other_wishes(wishes: &NewClusterChoices, cluster: &Cluster) -> Result<(), JobError> {
     let kubernetes = &cluster.spec.kubernetes;
     let other = |field: &str, has: &str, wanted: String| {
@@ -166,7 +164,7 @@ fn with_v(version: &str) -> String {
     if version.starts_with('v') { version.to_owned() } else { format!("v{version}") }
 }
 
-/// The cluster that this machine and this bundle make.
+/// Chooses the cluster settings for this machine and bundle.
 fn choose(
     wishes: &NewClusterChoices,
     facts: &Facts,
@@ -196,7 +194,7 @@ fn name_of(hostname: &str) -> String {
     if usable { name } else { UNNAMED.into() }
 }
 
-/// The address at which other hosts find this machine.
+/// Returns the address at which other hosts reach this machine.
 fn address(wishes: &NewClusterChoices, facts: &Facts) -> Result<IpAddr, JobError> {
     let usable = usable(facts);
     if let Some(wanted) = wishes.address {
@@ -226,7 +224,7 @@ fn address(wishes: &NewClusterChoices, facts: &Facts) -> Result<IpAddr, JobError
     }
 }
 
-/// Of the interface of the default route, the first address; without such a route, every one that may do.
+/// Returns the first address of the default route's interface or, without a default route, all candidate addresses.
 fn usable(facts: &Facts) -> Vec<(&str, IpAddr)> {
     let outer = facts.outer_addresses().filter_map(|found| {
         let address: IpAddr = found.address.parse().ok()?;
@@ -263,7 +261,7 @@ fn has_addon(inventory: &Inventory, name: &str) -> bool {
     inventory.files.iter().any(|file| file.entry.path == path)
 }
 
-/// The network plugin that the bundle has. Where it has none, the default: the check of the bundle then says what is missing.
+/// Returns the network plugin in the bundle. If there is none, returns the default, and the bundle check then reports what is missing.
 fn plugin(machine: &OneMachine, inventory: &Inventory) -> Result<NetworkPlugin, JobError> {
     let lacks = |plugin: NetworkPlugin| -> Result<usize, JobError> {
         let machine = OneMachine { plugin, monitoring: false, logging: false, local_storage: false, ..machine.clone() };
@@ -274,12 +272,12 @@ fn plugin(machine: &OneMachine, inventory: &Inventory) -> Result<NetworkPlugin, 
     if lacks(NetworkPlugin::Flannel)? < lacks(default)? {
         return Ok(NetworkPlugin::Flannel);
     }
-    // An addon, which no image of the cluster itself tells of.
+    // Cilium is an addon, so the cluster's own images do not reveal it.
     let cilium = lacks(default)? > 0 && has_addon(inventory, "cilium");
     Ok(if cilium { NetworkPlugin::Cilium } else { default })
 }
 
-/// Reads what was written here.
+/// Parses a generated cluster file.
 fn parsed(text: &str) -> Result<Cluster, JobError> {
     files::drafted(Path::new(FILE), text)
 }

@@ -1,4 +1,4 @@
-//! `kk delete cluster`: back to bare hosts.
+//! `kk delete cluster`: returns the hosts to their bare state.
 
 use std::path::Path;
 
@@ -10,7 +10,8 @@ use crate::run::Command;
 use crate::site::Site;
 use crate::{files, plan, say};
 
-/// Removes the cluster from its hosts. `all`: also the registry. `site_lost`: the directory that it was made from is lost.
+/// Removes the cluster from its hosts; with `all`, also the registry. `site_lost` means that the site directory it was created from is
+/// lost.
 pub async fn run(driver: &Driver, cluster_file: &Path, all: bool, site_lost: bool) -> Result<(), Halt> {
     let cluster = files::cluster(cluster_file)?;
     let allowed = if site_lost { AllowedHosts::OfLostSite } else { AllowedHosts::Own };

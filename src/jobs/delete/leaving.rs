@@ -1,5 +1,5 @@
-//! Hosts that leave: what must be known before, which is who is at work elsewhere, what etcd says, and which pods are on the node; and
-//! what stays on them because it is not kk's.
+//! Checks before hosts leave a cluster: what is working elsewhere, the state of etcd, and the node's pods. Also reports the foreign files
+//! that remain on them.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -16,10 +16,10 @@ use crate::install::{concerns, folders};
 use crate::plan::leave::{EtcdView, LeaveRefusal};
 use crate::site::Hosts;
 
-/// How long a host may take for a question: members that are down are waited for.
+/// The timeout for a query on a host, which includes waiting for members that are down.
 const PATIENCE: Duration = Duration::from_secs(60);
 
-/// A refusal in words for a person.
+/// Converts a refusal into a message for the user.
 pub fn refused(refusal: &LeaveRefusal) -> JobError {
     let kind = if matches!(refusal, LeaveRefusal::Unknown { .. }) { Kind::File } else { Kind::Preflight };
     JobError::new(kind, format!("{refusal}; nothing was changed"))
@@ -27,7 +27,7 @@ pub fn refused(refusal: &LeaveRefusal) -> JobError {
         .hint(refusal.hint())
 }
 
-/// The control plane from which the cluster is worked on: the first of those that stay which is a node.
+/// Returns the control plane from which the cluster is managed: the first remaining one that has joined.
 pub fn lead<'a>(after: &'a Cluster, facts: &BTreeMap<String, Facts>) -> Result<&'a str, JobError> {
     let is_node = |name: &str| facts.get(name).is_some_and(|facts| facts.joined && facts.admin_conf);
     let lead = after.control_planes().into_iter().find(|host| is_node(&host.name));
@@ -40,7 +40,7 @@ pub fn lead<'a>(after: &'a Cluster, facts: &BTreeMap<String, Facts>) -> Result<&
     })
 }
 
-/// What the first member that answers says of all. `None` where none of those that stay does.
+/// Returns the state of etcd from the first remaining member that responds; `None` if none does.
 pub async fn etcd(after: &Cluster, hosts: &Hosts) -> Option<EtcdView> {
     let mut views = Vec::new();
     for host in after.etcd_hosts() {
@@ -55,7 +55,7 @@ pub async fn etcd(after: &Cluster, hosts: &Hosts) -> Option<EtcdView> {
     views.pop()
 }
 
-/// The pods on a node, as the cluster says.
+/// Lists the pods on a node through the API.
 pub async fn pods(lead: &str, node: &str, hosts: &Hosts) -> Result<Vec<PodOnNode>, JobError> {
     let fail = |reason: String| {
         JobError::new(Kind::Host, format!("{lead} cannot list the pods on {node}: {reason}; nothing was changed"))
@@ -69,7 +69,7 @@ pub async fn pods(lead: &str, node: &str, hosts: &Hosts) -> Result<Vec<PodOnNode
     }
 }
 
-/// Names what is left in directories that kk has used. `registry`: the registry has gone too.
+/// Reports what remains in the directories that kk used. `registry` means that the registry was removed too.
 pub async fn tell_remains(cluster: &Cluster, gone: &[&Host], registry: bool, hosts: &Hosts, events: &Events) {
     let asked = gone.iter().filter_map(|host| {
         let machine = hosts.get(&host.name)?;
@@ -79,7 +79,7 @@ pub async fn tell_remains(cluster: &Cluster, gone: &[&Host], registry: bool, hos
         Some(async move { (&host.name, data, machine.run(&script).await) })
     });
     for (host, data, answer) in futures::future::join_all(asked).await {
-        // The removal has come to its end, whatever the host says of it.
+        // The removal is complete even if the host does not respond.
         let Ok(output) = answer else { continue };
         for folder in folders::read(&data, &output.stdout).into_iter().filter(|folder| !folder.holds.is_empty()) {
             let (real, names) = (folder.real, folder.holds.join(", "));

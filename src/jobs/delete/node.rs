@@ -1,4 +1,4 @@
-//! `kk delete node`: one host leaves its cluster.
+//! `kk delete node`: removes one host from its cluster.
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -16,19 +16,19 @@ use crate::run::Command;
 use crate::site::{Connected, Site, live};
 use crate::{files, say};
 
-/// What the command was asked to do.
+/// The options of `kk delete node`.
 pub struct DeleteNodeOptions {
     pub name: String,
     pub cluster_file: PathBuf,
-    /// How long emptying the node may take.
+    /// The drain timeout.
     pub drain: Duration,
-    /// Delete pods too that nothing starts again elsewhere.
+    /// Also delete pods that have no controller.
     pub force: bool,
-    /// The host cannot be reached and never will be.
+    /// The host is permanently unreachable.
     pub gone: bool,
 }
 
-/// Removes the host, and updates the others. Returns the lines of the cluster file that name it.
+/// Removes the host and updates the others. Returns the lines of the cluster file that mention it.
 pub async fn run(driver: &Driver, options: &DeleteNodeOptions) -> Result<Vec<String>, Halt> {
     let events = &driver.events;
     let (cluster, lines) = files::cluster_with_lines(&options.cluster_file, &options.name)?;
@@ -45,7 +45,7 @@ pub async fn run(driver: &Driver, options: &DeleteNodeOptions) -> Result<Vec<Str
     let Connected { site, hosts, facts, .. } = &connected;
     let lead = leaving::lead(&after, facts)?;
     let etcd = leaving::etcd(&after, hosts).await;
-    // Pods on a host that is gone are lost already, and the API may not answer before the others are led elsewhere.
+    // The pods on a lost host are already gone, and the API may not respond until the other hosts are pointed elsewhere.
     let pods = if options.gone { Vec::new() } else { leaving::pods(lead, &options.name, hosts).await? };
     let live = live::look(&after, &connected, live::SETTLING).await;
     if live.is_none() {
@@ -82,7 +82,7 @@ pub async fn run(driver: &Driver, options: &DeleteNodeOptions) -> Result<Vec<Str
     Ok(lines)
 }
 
-/// A host that cannot be reached may be the one that is to leave.
+/// Handles a connection error, which may concern the host that is being removed.
 fn unreached(error: JobError, options: &DeleteNodeOptions) -> JobError {
     let named = format!("{}: ", options.name);
     if options.gone || !error.details.iter().any(|line| line.starts_with(&named)) {

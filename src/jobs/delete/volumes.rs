@@ -8,7 +8,8 @@ use crate::jobs::app::reached::Api;
 use crate::kube::volumes::{LocalVolume, local_volumes};
 use crate::site::Hosts;
 
-/// Names the volumes that only this node has, and how applications get their data back. `rest`: the cluster without the node.
+/// Warns about the volumes that exist only on this node, and explains how applications get their data back. `rest` is the cluster without
+/// the node.
 pub async fn warn_about_volumes(rest: &Cluster, hosts: &Hosts, node: &str, events: &Events) {
     let warn = |message| events.emit(Event::Warning { message });
     let api = Api { cluster: rest, hosts, tools: &Tools::on_control_plane(HelmHome::Applications) };

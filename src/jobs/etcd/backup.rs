@@ -1,4 +1,4 @@
-//! `kk etcd backup`: a snapshot from one member, verified there, fetched here.
+//! `kk etcd backup`: takes a snapshot on one member, verifies it there, and downloads it.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -22,31 +22,31 @@ use crate::plan;
 use crate::run::Command;
 use crate::site::{Connected, Site, store};
 
-/// How long a host may take to read its snapshot twice.
+/// The timeout for a host to read its snapshot twice.
 const SLOWEST: Duration = Duration::from_secs(1800);
 
-/// What came of it.
+/// The result of `kk etcd backup`.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct EtcdBackupOutcome {
     /// The snapshot on the operator's machine.
     pub file: PathBuf,
-    /// Where it is on the member's host.
+    /// The snapshot's path on the member's host.
     pub on_host: String,
     #[serde(flatten)]
     pub beside: SnapshotNote,
 }
 
-/// Takes a snapshot, and fetches it to `to` or to the site's directory.
+/// Takes a snapshot and downloads it to `to`, or to the site directory.
 pub async fn run(driver: &Driver, cluster_file: &Path, to: Option<&Path>) -> Result<EtcdBackupOutcome, Halt> {
     let cluster = cluster_with_etcd(cluster_file)?;
     let locked = driver.lock(Command::EtcdBackup, &cluster, Site::open(&cluster)?)?;
     if driver.may_change() {
-        // Fails before any host is asked.
+        // Fail before any host is contacted.
         folder(&cluster, &locked.site, to)?;
     }
     let connected = locked.connect(&cluster, Reach::Shared(cluster.hosts_of(Role::Etcd)), AllowedHosts::Own).await?;
-    // The member is chosen when the plan runs. The first that answers stands for it.
+    // The member is chosen when the plan runs; the first reachable host is a placeholder for it.
     let host = connected.hosts.keys().next().map(String::as_str);
     let draft = host.map(|host| plan::snapshot_etcd(&cluster, host, &SnapshotName::draft(&cluster)));
     let approval = driver.approve(&connected, Proposal::new(&draft, Question::None).later(Later::Previewed)).await?;
@@ -84,10 +84,10 @@ pub(in crate::jobs) async fn take(
     Ok(EtcdBackupOutcome { file, on_host, beside })
 }
 
-/// The healthy member that has seen most.
+/// Returns the healthy member with the highest revision.
 fn choose(report: &EtcdStatus) -> Result<&MemberStatus, JobError> {
     let healthy = report.members.iter().filter(|member| member.healthy && !member.learner);
-    // Of several that have seen as much, the first of the cluster file.
+    // On equal revisions, take the first host in the cluster file.
     healthy.rev().max_by_key(|member| member.revision).ok_or_else(|| {
         let details = report
             .members
@@ -99,14 +99,14 @@ fn choose(report: &EtcdStatus) -> Result<&MemberStatus, JobError> {
     })
 }
 
-/// The directory for the file: there, and the operator's alone where kk makes it.
+/// Ensures that the directory for the file exists. If kk creates it, only the operator can access it.
 fn folder(cluster: &Cluster, site: &Site, to: Option<&Path>) -> Result<PathBuf, JobError> {
     let folder = to.map_or_else(|| site.etcd_backups(), Path::to_path_buf);
     if !folder.is_dir() || to.is_none() {
         store::private_folder(&folder)
             .map_err(|source| JobError::internal(format!("cannot make the directory {}", folder.display()), source))?;
     }
-    // One kk at a time is at work here: what a run that was killed had not fetched whole is of no use.
+    // Only one kk works here at a time, so partial downloads come from a killed run and can be removed.
     for entry in fs::read_dir(&folder).into_iter().flatten().flatten() {
         let name = entry.file_name().to_string_lossy().into_owned();
         if name.starts_with(&format!("{}-", cluster.name)) && name.ends_with(".db.part") {
@@ -116,7 +116,7 @@ fn folder(cluster: &Cluster, site: &Site, to: Option<&Path>) -> Result<PathBuf, 
     Ok(folder)
 }
 
-/// What etcdutl says of the snapshot on its host, and its digest.
+/// Returns etcdutl's status and the digest of the snapshot on its host.
 async fn read(cluster: &Cluster, name: &SnapshotName, machine: &dyn Machine) -> Result<Taken, JobError> {
     let host = machine.name();
     let script = Script::calling(&etcd::taken_script(cluster, name), SLOWEST);
@@ -130,7 +130,7 @@ async fn read(cluster: &Cluster, name: &SnapshotName, machine: &dyn Machine) -> 
     })
 }
 
-/// Downloads into a file beside its place, compares, and gives it its name last.
+/// Downloads to a temporary file, verifies it, and then renames it into place.
 async fn fetch(
     cluster: &Cluster,
     name: &SnapshotName,
@@ -159,7 +159,7 @@ async fn fetch(
             .hint(format!("the snapshot on {host} is undamaged: {path}"))),
     };
     if result.is_err() {
-        // What did not arrive whole is of no use; the error that is told is the one before.
+        // Remove the partial download, and report the earlier error.
         let _ = fs::remove_file(&part);
     }
     result?;
@@ -167,7 +167,7 @@ async fn fetch(
     Ok(())
 }
 
-/// The description first: a snapshot without one could not be told from one that somebody put there.
+/// Writes the metadata first: a snapshot without it would be indistinguishable from one copied there by hand.
 fn finish(part: &Path, file: &Path, described: &SnapshotNote) -> Result<(), JobError> {
     let failed = |source| JobError::internal(format!("cannot write {}", file.display()), source);
     let text = serde_json::to_string_pretty(described)
@@ -177,7 +177,7 @@ fn finish(part: &Path, file: &Path, described: &SnapshotNote) -> Result<(), JobE
     fs::rename(part, file).map_err(failed)
 }
 
-/// A file that tells of what is written to it.
+/// A file that reports its write progress.
 struct WatchedFile {
     file: fs::File,
     events: Events,

@@ -1,4 +1,4 @@
-//! `kk etcd …`: how etcd is, a snapshot of it, and putting one back.
+//! `kk etcd …`: status, backup and restore of etcd.
 
 pub mod backup;
 pub mod restore;
@@ -11,7 +11,7 @@ use crate::cluster::{Cluster, EtcdKind};
 use crate::error::{JobError, Kind};
 use crate::files;
 
-/// Loads a cluster file whose etcd is kk's own.
+/// Loads a cluster file whose etcd is managed by kk.
 fn cluster_with_etcd(path: &std::path::Path) -> Result<Cluster, JobError> {
     let cluster = files::cluster(path)?;
     let kind = cluster.spec.etcd.kind;

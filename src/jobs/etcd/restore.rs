@@ -23,7 +23,7 @@ use crate::run::Command;
 use crate::site::{Site, store};
 use crate::{plan, say};
 
-/// Where the data from before the restore is.
+/// The location of the data from before the restore.
 pub struct RestoredEtcd {
     /// etcd's data directory.
     pub data: String,
@@ -69,7 +69,7 @@ fn restore(whole: &WholeSnapshot, time: &str) -> Restore {
     }
 }
 
-/// The file is read on a thread of its own: it may be large.
+/// Reads the snapshot on its own thread, because it may be large.
 async fn read(path: &Path) -> Result<WholeSnapshot, JobError> {
     let path = path.to_owned();
     tokio::task::spawn_blocking(move || snapshot::read(&path))
@@ -77,7 +77,7 @@ async fn read(path: &Path) -> Result<WholeSnapshot, JobError> {
         .map_err(|source| JobError::internal("the check of the snapshot was cut off", source))?
 }
 
-/// A log of its own elsewhere would have to be moved and recreated too.
+/// Rejects a separate WAL directory, which would have to be moved and recreated too.
 fn refuse_other_wal(cluster: &Cluster) -> Result<(), JobError> {
     let own = cluster.spec.etcd.extra_args.iter().any(|arg| arg.trim_start_matches('-').starts_with("wal-dir="));
     if own {
@@ -128,11 +128,11 @@ fn question(cluster: &Cluster, whole: &WholeSnapshot, restored: &RestoredEtcd, r
     ))
 }
 
-/// The restoration that is under way at this site. Hosts record how far they are under its name, so it must be the same
-/// one after a run that was killed, and another one after that.
+/// The restore in progress at this site. Hosts record their progress under its name, so the name must stay the same after a killed run, and
+/// differ for the next restore.
 struct RestoreRecord {
     kept: KeptRestore,
-    /// An earlier run began it.
+    /// An earlier run started this restore.
     continued: bool,
 }
 
@@ -148,17 +148,17 @@ impl RestoreRecord {
         site.folder().join("etcd-restore.json")
     }
 
-    /// The one of this snapshot that an earlier run did not end, or a new one. Where all members are well, that one has put
-    /// its snapshot back, and what they hold now may be anything: putting it back once more is a restoration of its own.
+    /// Returns the unfinished restore of this snapshot, or a new one. If all members are healthy, the earlier restore has applied its
+    /// snapshot and the data may have changed since, so applying it again is a new restore.
     fn open(site: &Site, whole: &WholeSnapshot, report: &EtcdStatus) -> Result<Self, JobError> {
         let path = Self::path(site);
         let found: Option<KeptRestore> = match disk::read_text(&path, DocumentKind::Note) {
-            // One that cannot be read is of a run that had changed nothing yet, or was altered: begin again.
+            // An unparsable record was either altered or left by a run that had changed nothing yet, so start over.
             Ok(text) => serde_json::from_str(&text).ok(),
             Err(error) if error.kind() == io::ErrorKind::NotFound => None,
             Err(source) => return Err(JobError::internal(format!("cannot read {}", path.display()), source)),
         };
-        // It becomes part of paths and commands on hosts.
+        // The value becomes part of paths and commands on hosts.
         let found = found.filter(|kept| kept.begun.bytes().all(|byte| byte.is_ascii_alphanumeric()));
         let works = !report.members.is_empty() && report.members.iter().all(|member| member.healthy);
         Ok(match found.filter(|kept| kept.sha256 == whole.sha256 && !works) {

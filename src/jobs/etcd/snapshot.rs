@@ -1,4 +1,4 @@
-//! A snapshot on the operator's machine: what stands beside it, and whether it is whole.
+//! A snapshot on the operator's machine: its metadata file, and its integrity check.
 
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
@@ -13,7 +13,7 @@ use crate::disk::{self, DocumentKind};
 use crate::error::{JobError, Kind};
 use crate::install::etcd::{MemberStatus, Taken};
 
-/// What stands beside a snapshot, as `<snapshot>.json`.
+/// The metadata stored next to a snapshot, as `<snapshot>.json`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct SnapshotNote {
@@ -21,14 +21,14 @@ pub struct SnapshotNote {
     /// The host whose member it was taken from.
     pub member: String,
     pub etcd_version: String,
-    /// When it was begun: RFC 3339, in UTC.
+    /// The start time: RFC 3339, in UTC.
     pub time: String,
     #[serde(flatten)]
     pub snapshot: Taken,
 }
 
 impl SnapshotNote {
-    /// What is known of a snapshot that was just taken.
+    /// Builds the metadata for a snapshot that was just taken.
     pub fn new(cluster: &Cluster, member: &MemberStatus, at: OffsetDateTime, snapshot: Taken) -> Self {
         let at = at.replace_nanosecond(0).unwrap_or(at);
         Self {
@@ -41,14 +41,14 @@ impl SnapshotNote {
     }
 }
 
-/// Where the description of a snapshot lies.
+/// Returns the path of a snapshot's metadata file.
 pub fn beside(snapshot: &Path) -> PathBuf {
     let mut path = snapshot.as_os_str().to_owned();
     path.push(".json");
     path.into()
 }
 
-/// A snapshot that is whole, by its own digest and by what stands beside it.
+/// A snapshot verified against its own digest and its metadata.
 #[derive(Debug)]
 pub struct WholeSnapshot {
     pub path: PathBuf,
@@ -60,12 +60,12 @@ pub struct WholeSnapshot {
 
 /// `etcdctl snapshot save` appends the SHA-256 of the database to it (etcd's clientv3/snapshot).
 const APPENDED: u64 = 32;
-/// Pages of the database are multiples of it.
+/// The database's page size is a multiple of this.
 const SECTOR: u64 = 512;
 /// Bytes 16 to 19 of every bbolt database, little endian (bbolt's db.go, `magic`).
 const MAGIC: [u8; 4] = 0xED0C_DAED_u32.to_le_bytes();
 
-/// Reads all of a snapshot; a refusal says what is wrong with it.
+/// Reads and verifies a whole snapshot. The error says what is wrong with it.
 pub fn read(path: &Path) -> Result<WholeSnapshot, JobError> {
     let refuse = |why: &str| {
         JobError::new(Kind::File, format!("{} {why}", path.display()))
@@ -94,7 +94,7 @@ pub fn read(path: &Path) -> Result<WholeSnapshot, JobError> {
     Ok(WholeSnapshot { path: path.to_owned(), sha256, size, beside: described })
 }
 
-/// What stands beside it, where something does.
+/// Reads the snapshot's metadata file, if it exists.
 fn description(path: &Path) -> Result<Option<SnapshotNote>, JobError> {
     let path = beside(path);
     let failed = |message: &str| JobError::new(Kind::File, format!("{} {message}", path.display()));
@@ -114,7 +114,7 @@ enum SnapshotCheck {
     Damaged,
 }
 
-/// One pass over the file: the digest of all of it, and of what stands before its last 32 bytes.
+/// Computes, in one pass, the digests of the whole file and of all but its last 32 bytes.
 fn measure(path: &Path) -> io::Result<SnapshotCheck> {
     let mut file = disk::open(path)?;
     let size = file.metadata()?.len();
@@ -159,7 +159,7 @@ mod tests {
 
     use super::*;
 
-    /// The frame of a snapshot around nothing in particular.
+    /// Builds a well-formed snapshot file around arbitrary data.
     fn snapshot() -> Vec<u8> {
         let mut bytes = vec![7; 3 << 20];
         bytes[16..20].copy_from_slice(&MAGIC);

@@ -1,4 +1,4 @@
-//! `kk etcd status`: how every member is.
+//! `kk etcd status`: the status of every member.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -13,16 +13,16 @@ use crate::host::{Machine, MachineError, Script};
 use crate::install::etcd::{self, EtcdStatus, Situation};
 use crate::site::{ConnectOptions, Hosts, Site, reason};
 
-/// Four questions of etcdctl's, six seconds each, and what goes before.
+/// Enough for four etcdctl queries of six seconds each, plus the preceding commands.
 const PATIENCE: Duration = Duration::from_secs(60);
 
-/// What the command was asked to do.
+/// The options of `kk etcd status`.
 pub struct EtcdStatusOptions {
     pub cluster_file: PathBuf,
     pub connect: ConnectOptions,
 }
 
-/// Reads the file, asks the hosts of role etcd. Changes nothing, and waits for no other kk.
+/// Reads the cluster file and queries the hosts with role etcd. Read-only; does not wait for another kk.
 pub async fn run(options: &EtcdStatusOptions) -> Result<EtcdStatus, JobError> {
     let cluster = cluster_with_etcd(&options.cluster_file)?;
     let site = Site::open(&cluster)?;
@@ -30,7 +30,7 @@ pub async fn run(options: &EtcdStatusOptions) -> Result<EtcdStatus, JobError> {
     Ok(look(&cluster, &hosts, &unreached).await)
 }
 
-/// How every member is; what kept a host from being reached is its member's trouble.
+/// Returns the status of every member. A host's connection error is reported as its member's problem.
 pub async fn look(cluster: &Cluster, hosts: &Hosts, unreached: &BTreeMap<String, MachineError>) -> EtcdStatus {
     let asked = cluster.hosts_of(Role::Etcd).into_iter().map(|host| async move {
         let name = host.name.as_str();
@@ -50,7 +50,7 @@ async fn ask(cluster: &Cluster, name: &str, machine: &dyn Machine) -> Situation 
     }
 }
 
-/// The error of a command that has told how etcd is, and not all is well.
+/// Fails if the reported status is not healthy.
 pub fn verdict(report: &EtcdStatus) -> Result<(), JobError> {
     if report.healthy {
         return Ok(());

@@ -1,4 +1,4 @@
-//! `kk sites add`: begins the records of a site, with the key that signs its receipts.
+//! `kk sites add`: creates the records of a site, with the key that signs its receipts.
 
 use std::path::PathBuf;
 
@@ -9,9 +9,9 @@ use crate::error::{JobError, Kind};
 use crate::fleet::{Records, site};
 use crate::jobs::key;
 
-/// What the command was asked to do.
+/// The options of `kk sites add`.
 pub struct AddSiteOptions {
-    /// The directory of the records; begun where there are none.
+    /// The records directory; initialized if it has no records.
     pub records: PathBuf,
     pub name: String,
     /// The site's public key.
@@ -20,7 +20,7 @@ pub struct AddSiteOptions {
     pub language: Language,
 }
 
-/// Writes the site's directory, and gives its place.
+/// Creates the site's directory and returns its path.
 pub fn run(options: &AddSiteOptions) -> Result<PathBuf, JobError> {
     if !site::is_name(&options.name) {
         let message = format!("{:?} cannot be the name of a site", options.name);
@@ -51,7 +51,7 @@ pub fn run(options: &AddSiteOptions) -> Result<PathBuf, JobError> {
     Ok(folder)
 }
 
-/// A `site.yaml` that says what can be written into it.
+/// A `site.yaml` that documents its fields.
 const SITE: &str = include_str!("site.yaml");
 
 fn file(options: &AddSiteOptions) -> String {

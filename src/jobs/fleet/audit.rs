@@ -19,7 +19,7 @@ pub struct Audit {
     /// How many advisories were checked.
     pub advisories: usize,
     pub results: Vec<SiteAudit>,
-    /// The advisories that each release leaves undecided. Sites have only a summary of this.
+    /// The advisories with an undecided result for each release. Sites show only a summary of this.
     pub undecided: Vec<Undecided>,
     #[serde(flatten)]
     pub tally: Tally,
@@ -99,7 +99,7 @@ impl SiteAudit {
     }
 }
 
-/// Lists what affects a release. `newest` is the label and the answer of the newest release of its product.
+/// Lists the advisories that affect a release. `newest` is the label and search result of its product's newest release.
 pub fn findings(
     advisories: &[Advisory],
     release: &str,

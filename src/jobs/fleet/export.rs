@@ -1,4 +1,4 @@
-//! `kk sites export`: one delta for each group of sites that have the same.
+//! `kk sites export`: one delta for each group of sites that have the same release.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -15,15 +15,15 @@ use crate::fleet::{Records, ReleaseRecord};
 use crate::jobs::artifact::export::{self, ExportSubject};
 use crate::trust::receipt::DeliveryState;
 
-/// What the command was asked to do.
+/// The options of `kk sites export`.
 pub struct SitesExportOptions {
     /// As for one export; output and base are set for each group.
     pub export: export::ExportOptions,
     /// Where the bundles are written.
     pub folder: PathBuf,
-    /// What their names end with: `tar.gz`.
+    /// The file name extension: `tar.gz`.
     pub ending: String,
-    /// These sites alone; a site that has nothing yet gets a full bundle.
+    /// Only these sites. A site without any release gets a full bundle.
     pub sites: Vec<String>,
 }
 
@@ -32,11 +32,11 @@ pub struct SitesExportOptions {
 #[serde(rename_all = "camelCase")]
 pub struct SiteGroup {
     pub sites: Vec<String>,
-    /// The release that they have; `None`: none that is known.
+    /// The release that they have; `None` if unknown.
     pub base: Option<String>,
-    /// `None`: they have the new release already.
+    /// `None` if they already have the new release.
     pub path: Option<PathBuf>,
-    /// Bytes of the bundle.
+    /// The bundle size in bytes.
     pub size: u64,
 }
 
@@ -81,7 +81,7 @@ async fn one(
     };
     let summary = export::run(&export, events).await?;
     if summary.whole.is_some() && summary.whole == base.map(|release| release.note.digest) {
-        // Nothing in it is new to them.
+        // The bundle contains nothing new for these sites.
         std::fs::remove_file(&path)
             .map_err(|source| JobError::internal(format!("{} cannot be removed", path.display()), source))?;
         return Ok(SiteGroup { sites, base: label, path: None, size: 0 });
@@ -91,7 +91,7 @@ async fn one(
 
 type Groups = Vec<(Option<Digest>, BTreeSet<String>)>;
 
-/// Sites by the release that they have of this platform or application.
+/// Groups the sites by their release of this platform or application.
 fn groups(known: &KnownSites, subject: &ExportSubject, only: &[String]) -> Result<Groups, JobError> {
     if let Some(name) = only.iter().find(|name| known.sites.iter().all(|site| site.name != **name)) {
         return Err(
@@ -111,7 +111,7 @@ fn groups(known: &KnownSites, subject: &ExportSubject, only: &[String]) -> Resul
             }),
             None => *product == Product::Platform,
         };
-        // An import is at the site as well, and the newest: only what that lacks is needed.
+        // An imported release is also at the site, and is the newest, so the delta needs only what that lacks.
         let own = site.holdings(&releases).into_iter().filter(|one| is_wanted(&one.product, one.release));
         let mut latest: BTreeMap<Product, Option<Digest>> = BTreeMap::new();
         for holding in own.filter(|one| one.release.is_some() || one.result != DeliveryState::Imported) {

@@ -22,7 +22,7 @@ pub struct Found {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub advisories: Vec<Named>,
     pub hits: Vec<Hit>,
-    /// Also for an affected site, if another of its releases is unknown.
+    /// Also listed for an affected site, if another of its releases is unknown.
     pub unclear: Vec<Unclear>,
     #[serde(flatten)]
     pub tally: Tally,
@@ -30,7 +30,7 @@ pub struct Found {
     pub results: BTreeMap<String, Verdict>,
 }
 
-/// An advisory as results name it.
+/// An advisory as shown in results.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Named {
@@ -54,7 +54,7 @@ pub struct Hit {
     /// `platform`, or the name of an application.
     pub product: String,
     pub release: String,
-    /// An imported release is at the site, but does not run.
+    /// An imported release is at the site, but is not running.
     pub result: DeliveryState,
     /// Until when the site is known to have this release, in seconds since 1970.
     pub as_of: i64,
@@ -79,7 +79,7 @@ pub struct Fix {
     pub delta: Option<u64>,
 }
 
-/// Takes all advisories of a survey as one question.
+/// Combines all advisories of a survey into one result.
 pub fn found(survey: &Survey<'_>) -> Found {
     let advisories = &survey.database.advisories;
     let (mut hits, mut unclear, mut results) = (Vec::new(), Vec::new(), BTreeMap::new());
@@ -120,7 +120,7 @@ fn fix(survey: &Survey<'_>, release: &Searched<'_>) -> Option<Fix> {
     })
 }
 
-/// Returns the bytes of `new` that `old` lacks.
+/// Returns the size in bytes of the content of `new` that `old` lacks.
 fn delta(old: &ReleaseRecord, new: &ReleaseRecord) -> Option<u64> {
     let (old, new) = (old.read_inventory().ok()?, new.read_inventory().ok()?);
     let held: BTreeSet<Digest> = old.contents().into_iter().map(|content| content.sha256).collect();

@@ -1,4 +1,4 @@
-//! Releases for the records: inventory, packages, date.
+//! Stores releases in the records: inventory, packages and date.
 
 use std::io::Read;
 
@@ -10,10 +10,11 @@ use crate::fleet::{Records, ReleaseRecord};
 use crate::sbom::Scans;
 use crate::yaml;
 
-/// An application is no larger than this many bytes.
+/// The maximum size of an application file in bytes.
 const LARGEST_APPLICATION: u64 = 1 << 20;
 
-/// Keeps a release with this bill of materials, exported at this time, and says whether it is new. `layers`: what is known of layers that no earlier release has.
+/// Records a release with its bill of materials and export time, and returns whether it is new. `layers` is the scan results of layers that
+/// no earlier release has.
 pub fn keep(
     records: &Records,
     inventory: &Inventory,

@@ -8,14 +8,14 @@ use crate::fleet::holding::{ByDigest, Holding, Product};
 use crate::fleet::{ReleaseRecord, SiteRecord};
 use crate::trust::receipt::DeliveryState;
 
-/// A release that a site has; or a site of which nothing is known.
+/// A release at a site, or a site with no known releases.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Row {
     pub site: String,
-    /// `platform`, or the name of an application; `None` where it is not known.
+    /// `platform`, or the name of an application; `None` if unknown.
     pub product: Option<String>,
-    /// As its directory among the releases is called.
+    /// The name of the release's directory in the records.
     pub release: Option<String>,
     pub digest: Option<Digest>,
     pub result: Option<DeliveryState>,
@@ -23,11 +23,11 @@ pub struct Row {
     pub since: Option<u32>,
     /// Days since it was exported.
     pub age: Option<i64>,
-    /// Newer releases of the same application or platform.
+    /// The number of newer releases of the same application or platform.
     pub behind: Option<usize>,
     /// Days since the last receipt for it.
     pub receipt: Option<i64>,
-    /// A receipt was expected earlier.
+    /// A receipt is overdue.
     pub overdue: bool,
 }
 
@@ -81,7 +81,7 @@ fn row(site: &SiteRecord, holding: &Holding<'_>, known: &KnownSites) -> Row {
     }
 }
 
-/// Whether a receipt that is so many days old says too little.
+/// Whether a receipt of this age in days is too old to rely on.
 pub fn is_overdue(site: &SiteRecord, days: i64) -> bool {
     days > i64::from(site.file.receipt_days)
 }

@@ -1,4 +1,4 @@
-//! `kk sites …`: who has which release, and who runs which package. On the connected side, from the records of a vendor.
+//! `kk sites …`: which sites have which release, and which run a given package. Runs on the connected side, from a vendor's records.
 
 pub mod add;
 pub mod audit;
@@ -23,7 +23,7 @@ use crate::fleet::holding::ByDigest;
 use crate::fleet::{Records, RecordsError, ReleaseRecord, SiteRecord, parallel};
 use crate::{files, printable};
 
-/// The records that a user names, or those in the present directory.
+/// Opens the given records, or those in the current directory.
 pub fn records(named: Option<&PathBuf>) -> Result<Records, JobError> {
     let root = named.map_or(Path::new("."), PathBuf::as_path);
     if named.is_some() && root.is_dir() || Records::are_in(root) {
@@ -37,7 +37,7 @@ pub fn records(named: Option<&PathBuf>) -> Result<Records, JobError> {
         .hint("specify their directory with --sites or KK_SITES; kk sites add NAME --key FILE creates them in the current one"))
 }
 
-/// All that is on record.
+/// All recorded sites and releases.
 pub struct KnownSites {
     pub sites: Vec<SiteRecord>,
     /// The oldest first.
@@ -47,27 +47,27 @@ pub struct KnownSites {
 }
 
 impl KnownSites {
-    /// Reads it. Files that cannot be used are reported as warnings.
+    /// Reads the records. Unusable files are reported as warnings.
     pub fn read(records: &Records, events: &Events) -> Result<Self, JobError> {
         let (sites, releases) = (records.sites().map_err(failed)?, records.releases().map_err(failed)?);
         for fault in sites.faults.into_iter().chain(releases.faults) {
             warn(fault, events);
         }
-        // Signatures are checked here, on every CPU; later questions know the answers.
+        // Verify the signatures now, in parallel; later queries use the cached results.
         let by_digest = ByDigest::of(&releases.found);
         parallel::map(&sites.found, |site| drop(site.holdings(&by_digest)));
         Ok(Self { sites: sites.found, releases: releases.found, now: now() })
     }
 }
 
-/// Tells of a file that is left out.
+/// Warns about a skipped file.
 fn warn(fault: RecordsError, events: &Events) {
     let error = failed(fault);
     let details = error.details.iter().map(|detail| format!("\n  {detail}")).collect::<String>();
     events.emit(Event::Warning { message: format!("{}{details}", printable::chain(&error)) });
 }
 
-/// In seconds since 1970.
+/// Returns the current time in seconds since 1970.
 pub fn now() -> i64 {
     OffsetDateTime::now_utc().unix_timestamp()
 }

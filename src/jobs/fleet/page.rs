@@ -1,4 +1,4 @@
-//! `kk sites -o sites.html`: sites and what they have, as a page to look at, to send and to print.
+//! `kk sites -o sites.html`: the sites and their releases as an HTML page to view, send or print.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -23,20 +23,20 @@ use crate::html::Page;
 use crate::trust::receipt::DeliveryState;
 use crate::{files, quantity};
 
-/// So many products have a column of their own.
+/// The number of products that get their own column.
 const COLUMNS: usize = 4;
-/// The row of a site names at most this many advisories.
+/// The maximum number of advisories in a site's row.
 const MOST_OF_SITE: usize = 10;
-/// Of the advisories that affect no site for certain, only this many have a row.
+/// The maximum number of rows for advisories that are not confirmed to affect any site.
 const MOST_UNKNOWN: usize = 100;
 
-/// What the page says.
+/// The contents of the page.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub(super) struct Model {
     pub made: String,
     /// Version of kk.
     pub kk: String,
-    /// Platform and applications with a column; behind them, there may be one for all others.
+    /// The platform and applications that have a column. One more column may follow for all others.
     pub products: Vec<String>,
     pub has_others: bool,
     pub sites: Vec<SiteLine>,
@@ -54,7 +54,7 @@ pub(super) struct Model {
 pub(super) struct SiteLine {
     pub name: String,
     pub contact: String,
-    /// For each column what is in it.
+    /// The releases in each column.
     pub cells: Vec<Vec<Cell>>,
     /// Days since the last receipt.
     pub receipt: Option<i64>,
@@ -63,7 +63,7 @@ pub(super) struct SiteLine {
     pub has_ended: bool,
     /// `None` if there are no advisories.
     pub result: Option<Verdict>,
-    /// The most severe ones that affect it, and the number of the others.
+    /// The most severe advisories that affect the site; `more_advisories` counts the rest.
     pub advisories: Vec<String>,
     pub more_advisories: usize,
     /// Why results are unknown.
@@ -73,9 +73,9 @@ pub(super) struct SiteLine {
 /// A release that a site has.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub(super) struct Cell {
-    /// In the column of all others, the application.
+    /// The application name, shown in the column for all other products.
     pub product: String,
-    /// `None`: it is not on record.
+    /// `None` if the release is not in the records.
     pub release: Option<String>,
     /// Days since it was exported.
     pub age: Option<i64>,
@@ -93,7 +93,7 @@ pub(super) struct Used {
     pub sites: usize,
 }
 
-/// An advisory that affects a site, or may.
+/// An advisory that affects or may affect a site.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub(super) struct Open {
     pub id: String,
@@ -102,7 +102,7 @@ pub(super) struct Open {
     pub tally: Tally,
 }
 
-/// Writes the page, and gives its place.
+/// Writes the page and returns its path.
 pub fn write(
     records: &Records,
     known: &KnownSites,
@@ -124,7 +124,7 @@ pub(super) fn render(model: &Model, language: Language) -> Result<String, Error>
     Page::Fleet.render(context! { page => Serde(model) }, language, UtcOffset::UTC)
 }
 
-/// How old a release is, as a word for its colour.
+/// Returns the color class for a release's age.
 fn level(age: i64) -> &'static str {
     match age {
         ..90 => "new",
@@ -134,7 +134,7 @@ fn level(age: i64) -> &'static str {
     }
 }
 
-/// Puts together what the page says.
+/// Builds the contents of the page.
 pub(super) fn model(known: &KnownSites, survey: Option<&Survey<'_>>, language: Language) -> Model {
     let rows = list::rows(known);
     let (products, has_others) = products(&rows);
@@ -173,7 +173,7 @@ pub(super) fn model(known: &KnownSites, survey: Option<&Survey<'_>>, language: L
         }
     };
     let mut sites: Vec<SiteLine> = known.sites.iter().enumerate().map(line).collect();
-    // These need attention.
+    // Sites that need attention come first.
     sites.sort_by_key(|site| !(site.overdue || site.has_ended));
     let used = |label: &str| {
         rows.iter()
@@ -206,7 +206,7 @@ pub(super) fn model(known: &KnownSites, survey: Option<&Survey<'_>>, language: L
     }
 }
 
-/// The products that most sites have, the platform first; and whether there are others.
+/// Returns the products that most sites have, the platform first, and whether there are others.
 fn products(rows: &[Row]) -> (Vec<String>, bool) {
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
     for row in rows.iter().filter(|row| row.digest.is_some()) {

@@ -1,4 +1,4 @@
-//! What the user asks about: a package, an advisory ID, or files of advisories.
+//! The user's query: a package, an advisory ID, or advisory files.
 
 use std::path::{Path, PathBuf};
 
@@ -11,7 +11,7 @@ use crate::fleet::database::{self, Database, DatabaseError};
 /// Prefixes of advisory IDs that are also recognized in lower case.
 const PREFIXES: [&str; 10] = ["cve", "ghsa", "go", "pysec", "rustsec", "dsa", "dla", "usn", "rhsa", "osv"];
 
-/// Reads the argument of `kk sites find`. An ID is looked up in `sources`.
+/// Parses the argument of `kk sites find`. An ID is looked up in `sources`.
 pub fn read(text: &str, sources: &[PathBuf], events: &Events) -> Result<Database, JobError> {
     let (path, text) = (Path::new(text), text.trim());
     // A directory may happen to have the name of a package.
@@ -29,7 +29,7 @@ pub fn read(text: &str, sources: &[PathBuf], events: &Events) -> Result<Database
     Ok(Database { advisories: vec![Advisory { claims, ..Advisory::default() }], skipped: Vec::new() })
 }
 
-/// Loads all advisories in these directories, archives and files. It is an error if there are none.
+/// Loads all advisories in these directories, archives and files. Fails if there are none.
 pub fn load(sources: &[PathBuf], events: &Events) -> Result<Database, JobError> {
     let database = load_any(sources, events)?;
     if database.advisories.is_empty() {
@@ -38,7 +38,7 @@ pub fn load(sources: &[PathBuf], events: &Events) -> Result<Database, JobError> 
     Ok(database)
 }
 
-/// The same, but there may be none.
+/// Like [`load`], but allows an empty result.
 pub(super) fn load_any(sources: &[PathBuf], events: &Events) -> Result<Database, JobError> {
     Database::load(sources).map_err(unusable).inspect(|database| warn_skipped(database, events))
 }

@@ -1,4 +1,4 @@
-//! Joins the answers of releases with the receipts of sites. `find`, `audit` and the page are views of this.
+//! Joins the search results of releases with the receipts of sites. `find`, `audit` and the page are views of this.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -25,13 +25,13 @@ pub struct Unclear {
     pub doubt: Doubt,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub release: Option<String>,
-    /// How many further details have the same reason.
+    /// The number of further details with the same reason.
     #[serde(skip_serializing_if = "is_zero")]
     pub more: usize,
 }
 
 impl Unclear {
-    /// The reason, after the release that it is about.
+    /// Returns the reason, prefixed with the release that it concerns.
     pub fn describe(&self, language: Language) -> String {
         let release = self.release.as_deref().map(|release| format!("{}: ", printable::value(release)));
         release.unwrap_or_default() + &self.doubt.describe(self.more, language)
@@ -47,7 +47,7 @@ pub struct Searched<'a> {
     pub record: &'a ReleaseRecord,
     pub answer: Answer,
     pub verdict: Verdict,
-    /// The newest release of the same product, if that is another one.
+    /// The newest release of the same product, if it is a different one.
     newest: Option<Digest>,
     summary: Vec<(Doubt, usize)>,
 }
@@ -79,7 +79,7 @@ pub fn summarize(answer: &Answer) -> Vec<(Doubt, usize)> {
     summary
 }
 
-/// Returns the doubt that skipped advisory files cast on a site.
+/// Returns the uncertainty that skipped advisory files cause for a site.
 pub fn skipped(database: &Database, site: &str) -> Option<Unclear> {
     let doubt = Reason::UnusableAdvisory.about(database.skipped.first()?);
     Some(Unclear { site: site.to_owned(), doubt, release: None, more: database.skipped.len() - 1 })
@@ -108,7 +108,7 @@ impl<'a> Survey<'a> {
         Self { database, sites, releases: records.into_iter().zip(answers).map(searched).collect(), now: known.now }
     }
 
-    /// Returns the holdings of a site whose releases are on record.
+    /// Returns the site's holdings whose releases are in the records.
     pub fn held<'s>(&'s self, site: &'s SurveyedSite<'a>) -> impl Iterator<Item = (&'s Holding<'a>, &'s Searched<'a>)> {
         site.holdings.iter().filter_map(|holding| Some((holding, self.releases.get(&holding.digest)?)))
     }

@@ -1,4 +1,4 @@
-//! `kk sites take`: files what came back from sites under the site whose key signed it, and bundles under the releases.
+//! `kk sites take`: stores files returned by sites under the site whose key signed them, and bundles under the releases.
 
 use std::path::{Path, PathBuf};
 
@@ -27,13 +27,13 @@ pub struct TakenFile {
     /// `None` for a bundle.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub site: Option<String>,
-    /// Where it is now.
+    /// The path where it is now stored.
     pub path: PathBuf,
-    /// It was there already where this is false.
+    /// False if it was already in the records.
     pub new: bool,
 }
 
-/// What it was.
+/// The kind of file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Kept {
@@ -42,14 +42,14 @@ pub enum Kept {
     Release,
 }
 
-/// Files one after the other; one that cannot be used does not keep the others from their places.
+/// The result for all files. An unusable file does not keep the others from being stored.
 pub struct Outcome {
     pub taken: Vec<TakenFile>,
     pub refused: Vec<JobError>,
 }
 
 impl Outcome {
-    /// An error that names every file that was refused.
+    /// Fails with the list of rejected files, if there are any.
     pub fn verdict(self) -> Result<(), JobError> {
         let mut refused = self.refused.into_iter();
         let Some(first) = refused.next() else { return Ok(()) };
@@ -70,7 +70,7 @@ impl Outcome {
     }
 }
 
-/// Takes these files, whatever each of them is.
+/// Stores these files, detecting the kind of each.
 pub async fn run(records: &Records, paths: &[PathBuf], events: &Events) -> Result<Outcome, JobError> {
     let known = KnownSites::read(records, events)?;
     let mut outcome = Outcome { taken: Vec::new(), refused: Vec::new() };
@@ -97,15 +97,15 @@ async fn one(
         return support_bundle(records, sites, path);
     }
     match disk::read_text(path, DocumentKind::Receipt) {
-        // A small bundle may be text too, but for the zeros of its tar.
+        // A small bundle may also be valid text, except for the zero bytes of its tar.
         Ok(text) if !text.contains('\0') => receipts(records, sites, path, &text),
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => Err(unread(error)),
-        // Neither small nor text: a bundle.
+        // A large or binary file is a bundle.
         _ => release(records, path, events).await,
     }
 }
 
-/// A text with one receipt in lines, or with several, each in one run of letters.
+/// Parses a text with either one multi-line receipt or several compact ones, each a single word.
 fn receipts(records: &Records, sites: &[SiteRecord], path: &Path, text: &str) -> Result<Vec<TakenFile>, JobError> {
     let runs: Vec<&str> = text
         .lines()
@@ -140,7 +140,7 @@ fn file_receipt(
         let message = format!("{}: no site on record has the key that signed this receipt", file.display());
         JobError::new(Kind::File, message).hint(unknown_key(&signed.receipt.site))
     })?;
-    // Receipts without a date of their own would be filed again on another day.
+    // Otherwise a receipt without its own date would be stored again on another day.
     let known = site.receipts.iter().any(|filed| filed.signed == *signed);
     let receipt = &signed.receipt;
     let text = format!(
@@ -197,14 +197,14 @@ fn unknown_key(site: &str) -> String {
     )
 }
 
-/// When a bundle was written, as far as its file says: a bundle itself has no date.
+/// Returns the modification time of a bundle's file, because a bundle itself has no date.
 fn written(path: &Path) -> i64 {
     let changed = path.metadata().and_then(|found| found.modified()).ok();
     let seconds = changed.and_then(|changed| changed.duration_since(std::time::UNIX_EPOCH).ok());
     seconds.and_then(|seconds| i64::try_from(seconds.as_secs()).ok()).map_or_else(now, |written| written.min(now()))
 }
 
-/// The inventory of a bundle, and the packages in its images. Releases that were exported without records are added so.
+/// Records a bundle's inventory and the packages in its images. This adds releases that were exported without records.
 async fn release(records: &Records, path: &Path, events: &Events) -> Result<Vec<TakenFile>, JobError> {
     let bundle = open_bundle::proven_bundle(&[path.to_owned()], open_bundle::Proof::Before, events).await?;
     let (records, events, path) = (records.clone(), events.clone(), path.to_owned());

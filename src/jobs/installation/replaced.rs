@@ -1,6 +1,6 @@
-//! Members of etcd whose hosts were installed again: a disk has died, and another host has the name and the address.
+//! Detects etcd members whose hosts were reinstalled, for example after a disk failure, with the same name and address.
 //!
-//! etcd waits for the data of such a member, and does not take the new host for another one.
+//! etcd expects such a member to have its data, and does not treat the new host as a different member.
 
 use std::time::Duration;
 
@@ -11,11 +11,11 @@ use crate::host::Script;
 use crate::install::EtcdState;
 use crate::install::etcd::membership::{self, EtcdMember};
 
-/// How long a member may take to tell of the others.
+/// The timeout for querying a member about the others.
 const PATIENCE: Duration = Duration::from_secs(30);
 
 impl Installation {
-    /// Refuses hosts that etcd knows as members and that have nothing of etcd.
+    /// Rejects hosts that etcd lists as members but that have no etcd installation.
     pub async fn refuse_replaced_members(&self) -> Result<(), JobError> {
         let found = self.found();
         let state = |host: &Host| found.get(&host.name).map(|found| found.etcd);
@@ -36,7 +36,7 @@ impl Installation {
     }
 }
 
-/// Those of the hosts that are members. Who is joining is a learner, or has no name yet.
+/// Returns those of the hosts that are full members. A joining host is a learner or has no name yet.
 fn replaced<'a>(cluster: &Cluster, bare: &[&'a Host], known: &[EtcdMember]) -> Vec<&'a str> {
     let is_member =
         |host: &&&Host| known.iter().any(|one| !one.name.is_empty() && !one.learner && one.is(cluster, &host.name));
@@ -69,7 +69,7 @@ mod tests {
         let bare: Vec<&Host> = ["node2", "node3"].iter().filter_map(|name| cluster.host(name)).collect();
         let known = [member("node1", 11, false), member("node2", 12, false)];
         assert_eq!(replaced(&cluster, &bare, &known), ["node2"]);
-        // A run that was cut off has announced them.
+        // An interrupted run has added them to the member list.
         let joining = [member("node1", 11, false), member("", 12, true), member("node3", 13, true)];
         assert!(replaced(&cluster, &bare, &joining).is_empty());
         let error = refuse(&["node2"]).unwrap_err();

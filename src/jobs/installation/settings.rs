@@ -1,4 +1,4 @@
-//! The settings of a cluster that runs already: what it says of them before a plan is made, and what it keeps of them.
+//! The settings of an existing cluster: queries them before planning, and rejects changes to immutable ones.
 
 use super::Installation;
 use crate::change::Approval;
@@ -10,7 +10,7 @@ use crate::plan::Plan;
 use crate::site::live;
 
 impl Installation {
-    /// Asks the cluster for its settings, where it runs already.
+    /// Queries the cluster's settings, if it is already running.
     pub async fn ask_for_settings(&mut self) {
         self.live = live::look(&self.cluster, &self.connected, live::SETTLING).await;
         if let Some(live) = &self.live {
@@ -18,12 +18,12 @@ impl Installation {
         }
     }
 
-    /// What the cluster said when it was asked.
+    /// Returns the queried settings.
     pub fn live(&self) -> Option<&LiveCluster> {
         self.live.as_ref()
     }
 
-    /// Stops where the cluster file changes what a running cluster keeps; `but` for these fields.
+    /// Fails if the cluster file changes an immutable setting of a running cluster, except the fields in `but`.
     pub fn refuse_fixed(&self, but: &[&str]) -> Result<(), JobError> {
         let Some(live) = &self.live else { return Ok(()) };
         refuse_fixed(&self.cluster, live, but, || {
@@ -34,13 +34,13 @@ impl Installation {
         })
     }
 
-    /// Whether a cluster runs whose API did not answer when it was asked for its settings.
+    /// Whether a cluster exists whose API did not respond to the settings query.
     pub fn is_silent(&self) -> bool {
         let joined = |host: &&Host| self.connected.facts.get(&host.name).is_some_and(|facts| facts.joined);
         self.live.is_none() && self.cluster.control_planes().iter().any(joined)
     }
 
-    /// Installs what depends on the settings of a cluster whose API did not answer before the first plan.
+    /// Installs what depends on the cluster's settings, if its API did not respond before the first plan.
     pub async fn install_rest(
         &mut self,
         plan: impl FnOnce(&Self) -> Result<Plan, JobError>,
@@ -58,7 +58,7 @@ impl Installation {
     }
 }
 
-/// Stops where a cluster file changes what a running cluster keeps; `but` for these fields. `message` begins the error.
+/// Fails if a cluster file changes an immutable setting of a running cluster, except the fields in `but`. `message` starts the error.
 pub(in crate::jobs) fn refuse_fixed(
     cluster: &Cluster,
     live: &LiveCluster,

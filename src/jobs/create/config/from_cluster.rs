@@ -1,4 +1,4 @@
-//! The cluster file of a cluster that runs: what its API tells of hosts, roles, network and etcd.
+//! Generates the cluster file of a running cluster from what its API reports about hosts, roles, network and etcd.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -11,7 +11,7 @@ use crate::apiserver::{ApiAccess, ApiClient, ApiError};
 use crate::error::{JobError, Kind};
 use crate::{cluster, say};
 
-/// Who of a network plugin's pods runs on every node, and the plugin as a cluster file calls it.
+/// The DaemonSet of each network plugin, and the plugin's name in a cluster file.
 const PLUGINS: [(&str, &str); 5] = [
     ("calico-node", "calico"),
     ("kube-flannel-ds", "flannel"),
@@ -20,23 +20,23 @@ const PLUGINS: [(&str, &str); 5] = [
     ("hybridnet-daemon", "hybridnet"),
 ];
 
-/// Labels of control planes; the second is older than Kubernetes 1.24.
+/// The labels of control planes; the second was used before Kubernetes 1.24.
 const CONTROL_PLANE: [&str; 2] = ["node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master"];
 
-/// What the API says.
+/// The data read from the API.
 #[derive(Default)]
 struct ClusterAnswers {
     nodes: Vec<Node>,
-    /// Those of `kube-system`, by name.
+    /// The ConfigMaps in `kube-system`, by name.
     maps: BTreeMap<String, BTreeMap<String, String>>,
     daemon_sets: Vec<String>,
-    /// KubeKey made the cluster.
+    /// The cluster was installed by KubeKey.
     of_kubekey: bool,
-    /// The load balancer that it runs before the API servers.
+    /// The load balancer in front of the API servers.
     balancer: Option<&'static str>,
 }
 
-/// Writes a cluster file from what the cluster of a kubeconfig says of itself, every other field explained.
+/// Generates a cluster file from the cluster of a kubeconfig, with explanations for all other fields.
 pub async fn text(name: &str, kubeconfig: &Path) -> Result<String, JobError> {
     super::check_name(name)?;
     let access = ApiAccess::read(kubeconfig).map_err(|error| {
@@ -51,7 +51,7 @@ pub async fn text(name: &str, kubeconfig: &Path) -> Result<String, JobError> {
     Ok(cluster::explained(&head(), &describe(name, &found)))
 }
 
-/// The comment above the fields.
+/// Returns the file's header comment.
 fn head() -> String {
     say!(
         "\
@@ -82,7 +82,7 @@ async fn ask(access: &ApiAccess) -> Result<ClusterAnswers, ApiError> {
     Ok(found)
 }
 
-/// Pure: the cluster file.
+/// Builds the cluster file. No I/O.
 fn describe(name: &str, found: &ClusterAnswers) -> Value {
     let document = |map: &str, key: &str| -> Value {
         let text = found.maps.get(map).and_then(|map| map.get(key));
@@ -99,10 +99,10 @@ fn describe(name: &str, found: &ClusterAnswers) -> Value {
     let mut kubernetes = json!({
         "clusterName": record["clusterName"].as_str().unwrap_or("kubernetes"),
         "dnsDomain": record["networking"]["dnsDomain"].as_str().unwrap_or("cluster.local"),
-        // Whoever has renewed them until now, the cluster is kk's from then on.
+        // After adoption kk renews the certificates, regardless of what renewed them before.
         "autoRenewCerts": true,
     });
-    // Amid an upgrade, the control planes are ahead.
+    // During an upgrade, the control planes have the newer version.
     let version =
         found.nodes.iter().filter(|node| is_control_plane(node)).map(|node| &node.status.node_info.kubelet_version);
     kubernetes["version"] = version.max().cloned().into();
@@ -156,7 +156,8 @@ fn address(node: &Node) -> &str {
     internal.map_or("", |address| &address.address)
 }
 
-/// As every kubeconfig of the cluster has it. Where the name leads is known to its hosts, by DNS or otherwise, and stays so.
+/// Returns the endpoint used in the cluster's kubeconfigs. Its name already resolves on the hosts, by DNS or otherwise, and that is left
+/// unchanged.
 fn endpoint(record: &Value, found: &ClusterAnswers) -> Value {
     let first = found.nodes.iter().find(|node| is_control_plane(node)).map_or("", address);
     let endpoint = record["controlPlaneEndpoint"].as_str().filter(|endpoint| !endpoint.is_empty()).unwrap_or(first);
@@ -169,7 +170,7 @@ fn endpoint(record: &Value, found: &ClusterAnswers) -> Value {
     json!({ "domain": name, "port": port, "externalDNS": true, "address": "" })
 }
 
-/// kubeadm's is a pod on each control plane; KubeKey's a service, which kubeadm takes for somebody else's.
+/// kubeadm runs etcd as a pod on each control plane. KubeKey runs it as a service, which kubeadm treats as external.
 fn etcd(record: &Value) -> Value {
     let data = record["etcd"]["local"]["dataDir"].as_str().unwrap_or("/var/lib/etcd");
     let kind = if record["etcd"]["external"].is_object() { "kubekey" } else { "kubeadm" };

@@ -1,4 +1,4 @@
-//! What a cluster that KubeKey made says of its endpoint and its DNS, which KubeKey has configured by files and manifests of its own.
+//! Reads the endpoint and DNS settings of a cluster installed by KubeKey, which configures them with its own files and manifests.
 
 use std::collections::BTreeMap;
 
@@ -6,23 +6,23 @@ use serde_json::{Map, Value, json};
 
 use crate::apiserver::objects::ObjectMetadata;
 
-/// Whether an object is KubeKey's, which annotates some of its own.
+/// Whether an object has the annotation that KubeKey sets on some of its objects.
 pub fn is_of_kubekey(object: &ObjectMetadata) -> bool {
     object.annotations.get("createdby").is_some_and(|by| by == "kubekey")
 }
 
-/// Load balancers that KubeKey runs as pods, as a cluster file calls them and as the names of the pods begin.
+/// The load balancers that KubeKey runs as pods. Each is both the cluster file name and the pod name prefix.
 const BALANCERS: [&str; 2] = ["haproxy", "kube-vip"];
 
-/// The balancer whose pod this is: the names of static pods end with that of their node.
+/// Returns the load balancer that a pod belongs to. Static pod names end with the node name.
 pub(super) fn balancer(pod: &ObjectMetadata) -> Option<&'static str> {
     BALANCERS.into_iter().find(|name| pod.name.strip_prefix(name).is_some_and(|node| node.starts_with('-')))
 }
 
-/// The endpoint. Its name stands in `/etc/hosts` of each host, and no DNS knows it: so `kk` writes it there from now on. KubeKey lets
-/// certificates name the address that it leads to behind the name itself.
+/// Returns the endpoint. Its name is in `/etc/hosts` on each host and not in DNS, so `kk` maintains that entry from now on. KubeKey lists
+/// the endpoint's address right after its name in the certificate names.
 ///
-/// `own`: the addresses of the control planes, to which the name leads where there is no balancer.
+/// `own` is the control plane addresses, which the name resolves to if there is no load balancer.
 pub(super) fn endpoint(record: &Value, (name, port): (&str, u16), balancer: Option<&str>, own: &[&str]) -> Value {
     let names: Vec<&str> =
         record["apiServer"]["certSANs"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
@@ -37,8 +37,8 @@ pub(super) fn endpoint(record: &Value, (name, port): (&str, u16), balancer: Opti
     endpoint
 }
 
-/// The settings of `spec.dns` in the Corefiles of CoreDNS and of the cache on nodes, as KubeKey's templates write them; `None` where there are
-/// none.
+/// Extracts the `spec.dns` settings from the Corefiles of CoreDNS and the node-local cache, as written by KubeKey's templates; `None` if
+/// there are none.
 pub(super) fn dns(coredns: &BTreeMap<String, String>, cache: Option<&BTreeMap<String, String>>) -> Option<Value> {
     let text = |map: &BTreeMap<String, String>, key: &str| map.get(key).cloned().unwrap_or_default();
     let (blocks, hosts) = (blocks(&text(coredns, "Corefile")), text(coredns, "hosts"));
@@ -50,7 +50,7 @@ pub(super) fn dns(coredns: &BTreeMap<String, String>, cache: Option<&BTreeMap<St
             let lines = from.zip(to).and_then(|(from, to)| lines.get(from..to)).unwrap_or_default();
             lines.iter().map(|line| format!("{}\n", line.trim())).collect()
         };
-        // `health {`, its one line and its end.
+        // Skip `health {`, its single line and its closing brace.
         let after_health = at("health").map(|at| at + 3);
         for (key, found) in [
             ("additionalConfigs", between(Some(0), at("errors"))),
@@ -105,14 +105,14 @@ fn blocks(corefile: &str) -> Vec<ServerBlock> {
 }
 
 impl ServerBlock {
-    /// Whom it asks.
+    /// Returns the servers that the block forwards to.
     fn nameservers(&self) -> Vec<&str> {
         let words =
             self.lines.iter().map(|line| line.split_whitespace().filter(|word| *word != "{").collect::<Vec<_>>());
         words.into_iter().find_map(|words| Some(words.strip_prefix(&["forward", "."])?.to_vec())).unwrap_or_default()
     }
 
-    /// KubeKey's own have a port, which it adds to no zone of a site.
+    /// KubeKey's own blocks have a port, which it never adds to a site's zones.
     fn is_of_site(&self) -> bool {
         !self.names.is_empty() && !self.names.iter().any(|name| name.ends_with(":53"))
     }
@@ -132,10 +132,10 @@ mod tests {
     use super::*;
     use crate::cluster::Dns;
 
-    /// As KubeKey 3.1 writes it for a site with a zone and names of its own.
+    /// The Corefile that KubeKey 3.1 writes for a site with its own zone and host names.
     const COREDNS: &str = include_str!("../../../../tests/fixtures/kubekey-corefile-v3.1.12");
 
-    /// The same for a site without them.
+    /// The same Corefile without the site's zone and host names.
     fn usual() -> String {
         let (_, main) = COREDNS.split_once("\n}\n").unwrap();
         main.replace("    hosts /etc/coredns/hosts {\n      fallthrough\n    }\n", "")
@@ -165,7 +165,7 @@ mod tests {
             (&json!("log\n"), &json!("rewrite name a.example b.example\n"))
         );
         assert_eq!(found["upstreamDNSServers"], json!(["192.0.2.54", "192.0.2.55"]));
-        // Zones of the cache on nodes are zones of the cluster.
+        // Zones of the node-local cache become zones of the cluster.
         let cache =
             map("corp.example {\n    forward . 192.0.2.53\n    cache 60\n}\ncluster.local:53 {\n    errors\n}\n", "");
         let found = dns(&map(&usual(), ""), Some(&cache)).unwrap();

@@ -1,4 +1,4 @@
-//! `kk create config`: a cluster file to start from.
+//! `kk create config`: generates a starter cluster file.
 
 mod from_cluster;
 mod from_kubekey;
@@ -21,7 +21,7 @@ pub fn text(name: &str, version: Option<&str>) -> Result<String, JobError> {
     Ok(cluster::sample(name, version))
 }
 
-/// Refuses what cannot be the name of a cluster or a manifest.
+/// Rejects an invalid cluster or manifest name.
 pub fn check_name(name: &str) -> Result<(), JobError> {
     match names::is_object_name(name) {
         true => Ok(()),
@@ -30,7 +30,7 @@ pub fn check_name(name: &str) -> Result<(), JobError> {
     }
 }
 
-/// Refuses what cannot be a version of Kubernetes.
+/// Rejects an invalid Kubernetes version.
 pub fn check_version(version: &str) -> Result<(), JobError> {
     match names::version_trouble(version) {
         None => Ok(()),
@@ -38,7 +38,7 @@ pub fn check_version(version: &str) -> Result<(), JobError> {
     }
 }
 
-/// Writes a file of the user's, readable by nobody else: passwords will be put into it.
+/// Writes a file that only the user can read, because passwords will be added to it.
 pub fn write(path: &Path, text: &str, overwrite: bool) -> Result<(), JobError> {
     if overwrite {
         return files::write_whole(path, text.as_bytes(), FileAccess::Private);

@@ -1,4 +1,4 @@
-//! All that goes with versions of Kubernetes and with the choices that a cluster file makes.
+//! Everything that the Kubernetes versions and the cluster file options require.
 
 use super::draft::ManifestDraft;
 use super::{CreateManifestOptions, OWN_VERSION};
@@ -6,10 +6,10 @@ use crate::catalog::{Catalog, CatalogChoice};
 use crate::error::{JobError, Kind};
 use crate::install::etcd::path;
 
-/// What runs on hosts whatever is chosen.
+/// The components that hosts always need.
 const COMPONENTS: [&str; 5] = ["helm", "cni", "etcd", "runc", "crictl"];
 
-/// Adds what the asked versions and choices need. What the draft has already is left as it is.
+/// Adds what the requested versions and options need. Existing entries of the draft are kept.
 pub(super) fn add(
     draft: &mut ManifestDraft,
     options: &CreateManifestOptions,
@@ -17,7 +17,7 @@ pub(super) fn add(
 ) -> Result<(), JobError> {
     let from_cluster = !draft.distributions.is_empty();
     for arch in &options.arches {
-        // A running cluster says itself what its hosts are.
+        // For a running cluster, the architectures come from its nodes.
         if !from_cluster && !draft.arches.contains(arch) {
             draft.arches.push(arch.clone());
         }
@@ -36,7 +36,7 @@ pub(super) fn add(
         }
     }
     etcd_via(draft, options, catalog);
-    // Nodes with Docker have containerd too, and an adapter.
+    // Nodes with Docker also need containerd and cri-dockerd.
     let has = |draft: &ManifestDraft, runtime: &str| draft.runtimes.iter().any(|(name, _)| name == runtime);
     let version = |name: &str| defaults.and_then(|defaults| defaults.versions.get(name));
     if let Some(version) = version("cri-dockerd").filter(|_| has(draft, "docker")) {
@@ -67,7 +67,7 @@ pub(super) fn add(
     Ok(())
 }
 
-/// The releases of etcd that a cluster goes through on its way through these releases of Kubernetes.
+/// Adds the intermediate etcd releases needed to upgrade through these Kubernetes releases.
 fn etcd_via(draft: &mut ManifestDraft, options: &CreateManifestOptions, catalog: &Catalog) {
     let all = options.from.iter().cloned().chain(draft.versions_of("kubernetes"));
     let mut etcd: Vec<&str> =
@@ -79,7 +79,7 @@ fn etcd_via(draft: &mut ManifestDraft, options: &CreateManifestOptions, catalog:
     draft.etcd_via = path::to_carry(&etcd);
 }
 
-/// The images that kubeadm of a release asks for.
+/// Adds the images that kubeadm needs for a release.
 fn release(draft: &mut ManifestDraft, version: &str, catalog: &Catalog) -> Result<(), JobError> {
     let defaults = catalog
         .defaults(version)
@@ -103,7 +103,7 @@ fn chosen<'a>(
 fn take(draft: &mut ManifestDraft, heading: &str, choice: &CatalogChoice) {
     for (name, version) in &choice.versions {
         match name.as_str() {
-            // KubeKey's manifests name it among the runtimes.
+            // KubeKey manifests list Docker among the runtimes.
             "docker" if draft.runtimes.iter().any(|(known, _)| known == name) => {}
             "docker" => draft.runtimes.push((name.clone(), version.clone())),
             _ => draft.component(name, version),
@@ -137,7 +137,7 @@ mod tests {
         runtime.block_on(super::super::text(&options, &crate::event::silent())).map_err(|error| error.to_string())
     }
 
-    /// The images of a manifest, as `kubeadm config images list` has them.
+    /// Returns the images of a manifest in the form of `kubeadm config images list`.
     fn images(text: &str) -> Vec<String> {
         text.lines()
             .filter_map(|line| line.trim().strip_prefix("- "))
@@ -256,7 +256,7 @@ mod tests {
         assert!(both.contains(&format!("    # kk: {{version: {OWN_VERSION}}}")), "{both}");
     }
 
-    /// Against the program itself, which `scripts/test` names.
+    /// Compares with the real kubeadm binary, whose path `scripts/test` provides.
     #[test]
     fn kubeadm_asks_for_what_is_in_the_manifest() {
         let Some(program) = std::env::var_os("KK_TEST_KUBEADM") else {

@@ -1,4 +1,4 @@
-//! A manifest in the making, and its text: with headings over the images, so that people find their way in it.
+//! A draft manifest and its YAML text, with headings that group the images for readability.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,7 +7,7 @@ use crate::host::local::own_arch;
 use crate::manifest::ManifestSpec;
 use crate::version;
 
-/// What a manifest will hold.
+/// The contents of a draft manifest.
 #[derive(Debug, Default)]
 pub(in crate::jobs) struct ManifestDraft {
     pub name: String,
@@ -17,11 +17,11 @@ pub(in crate::jobs) struct ManifestDraft {
     pub distributions: Vec<(String, String)>,
     pub components: Vec<(String, String)>,
     pub runtimes: Vec<(String, String)>,
-    /// Versions of etcd that are on the way to its own.
+    /// The intermediate etcd versions for an upgrade.
     pub etcd_via: Vec<String>,
-    /// Headings with their images, each image under the first that named it.
+    /// Headings with their images. Each image is under the first heading that added it.
     pub images: Vec<(String, Vec<String>)>,
-    /// Of images that are not needed for all architectures.
+    /// The architectures of images that are not needed for all of them.
     pub own_arches: BTreeMap<String, Vec<String>>,
     /// Addons by name.
     pub addons: Vec<String>,
@@ -63,14 +63,14 @@ impl ManifestDraft {
         versions.pop()
     }
 
-    /// Names a component, unless it is named already.
+    /// Adds a component unless it is already listed.
     pub fn component(&mut self, name: &str, version: &str) {
         if !self.components.iter().any(|(known, _)| known == name) {
             self.components.push((name.to_owned(), version.to_owned()));
         }
     }
 
-    /// Names an image, unless it is named already.
+    /// Adds an image unless it is already listed.
     pub fn image(&mut self, heading: &str, image: &str) {
         if self.images.iter().any(|(_, images)| images.iter().any(|known| known == image)) {
             return;
@@ -81,7 +81,7 @@ impl ManifestDraft {
         }
     }
 
-    /// The manifest. Values were checked, or come out quoted.
+    /// Returns the manifest as YAML. Values are either validated or quoted.
     pub fn to_yaml(&self) -> String {
         let arches = if self.arches.is_empty() { ManifestSpec::default().arches } else { self.arches.clone() };
         let versions: Vec<String> = self.distributions.iter().map(|(_, version)| version.clone()).collect();
@@ -149,7 +149,7 @@ impl ManifestDraft {
     }
 }
 
-/// Lowest first, as numbers; what is equal as a number, by its text.
+/// Sorts versions numerically, lowest first; ties are ordered by text.
 pub(super) fn sort(versions: &mut [String]) {
     versions.sort_by(|one, other| match (version::is_before(one, other), version::is_before(other, one)) {
         (true, _) => std::cmp::Ordering::Less,
@@ -158,7 +158,7 @@ pub(super) fn sort(versions: &mut [String]) {
     });
 }
 
-/// As JSON writes it, which YAML reads.
+/// Quotes a string as JSON, which is valid YAML.
 fn quoted(text: &str) -> String {
     serde_json::Value::from(text).to_string()
 }

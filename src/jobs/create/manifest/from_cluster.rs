@@ -1,4 +1,4 @@
-//! A manifest of what a running cluster has: its versions, its hosts' systems, and the images of all its pods.
+//! Generates a manifest from a running cluster: its versions, its hosts' operating systems, and the images of all its pods.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -16,18 +16,18 @@ use crate::oci::Reference;
 use crate::oci::reference;
 use crate::version::too_old;
 
-/// Repositories of images, and the component that installs the same program.
+/// Image repositories, each with the component that installs the same software.
 const COMPONENTS_BY_IMAGE: [(&str, &str); 1] = [("registry.k8s.io/etcd", "etcd")];
 
-/// Images, and the architectures of the nodes that their pods choose; none where one of the pods chooses none.
+/// Images with the architectures that their pods select; empty if any of the pods selects none.
 type ImagesOfPods = BTreeMap<String, BTreeSet<String>>;
 
-/// What the API says.
+/// The data read from the API.
 #[derive(Default)]
 struct ClusterContents {
     nodes: Vec<NodeInfo>,
     images: ImagesOfPods,
-    /// KubeKey made the cluster.
+    /// The cluster was installed by KubeKey.
     of_kubekey: bool,
 }
 
@@ -39,7 +39,7 @@ fn note(images: &mut ImagesOfPods, image: String, arches: BTreeSet<String>) {
     }
 }
 
-/// Asks the cluster of a kubeconfig.
+/// Builds a draft from the cluster of a kubeconfig.
 pub(super) async fn draft(
     name: &str,
     kubeconfig: &Path,
@@ -62,7 +62,7 @@ pub(super) async fn draft(
     Ok(draft)
 }
 
-/// Workloads that may have no pods at present (Kubernetes' API reference).
+/// Workloads that may currently have no pods (Kubernetes API reference).
 const SLEEPERS: [(&str, &str); 4] = [
     ("Deployments", "/apis/apps/v1/deployments"),
     ("StatefulSets", "/apis/apps/v1/statefulsets"),
@@ -76,7 +76,7 @@ async fn ask(access: &ApiAccess, events: &Events) -> Result<ClusterContents, Api
     client.list("/api/v1/nodes", |node: Node| nodes.push(node.status.node_info)).await?;
     let services = "/api/v1/namespaces/kube-system/services";
     match client.list(services, |one: NamedObject| of_kubekey |= is_of_kubekey(&one.metadata)).await {
-        // Whoever may not see them is asked for nothing more than before.
+        // Ignore a denied request, so that these lists require no extra permissions.
         Ok(()) | Err(ApiError::Refused { .. }) => {}
         Err(error) => return Err(error),
     }
@@ -101,7 +101,7 @@ async fn ask(access: &ApiAccess, events: &Events) -> Result<ClusterContents, Api
     Ok(ClusterContents { nodes, images, of_kubekey })
 }
 
-/// Pure: what was found, as a draft; and what a person should know of it.
+/// Builds the draft from the findings, with notes for the user. No I/O.
 fn describe(name: &str, found: &ClusterContents, catalog: &Catalog) -> (ManifestDraft, Vec<String>) {
     let ClusterContents { nodes, images, of_kubekey } = found;
     let mut draft = ManifestDraft::new(name);
@@ -135,7 +135,7 @@ fn describe(name: &str, found: &ClusterContents, catalog: &Catalog) -> (Manifest
     let newest = draft.newest().unwrap_or_default();
     let of_newest = catalog.defaults(&newest).map(|defaults| defaults.images_of(&newest)).unwrap_or_default();
     let registry = SiteRegistry::of(read.iter().map(|(image, _)| image).filter(|_| *of_kubekey), catalog);
-    // What goes with the release is added with it, by names that kubeadm asks for.
+    // The release's own images are added with the release, under the names that kubeadm uses.
     let of_release = |image: &str| {
         let original = catalog.original(image).unwrap_or_default();
         let (repository, ..) = reference::split(&original);
@@ -162,21 +162,21 @@ fn describe(name: &str, found: &ClusterContents, catalog: &Catalog) -> (Manifest
             draft.own_arches.insert(image.clone(), arches.iter().cloned().collect());
         }
         for (repository, component) in COMPONENTS_BY_IMAGE {
-            // 3.6.6-0: the last number is that of the image's build.
+            // 3.6.6-0: the last number is the image's build number.
             let tag = image.strip_prefix(repository).and_then(|rest| rest.strip_prefix(':'));
             if let Some(number) = tag.and_then(|tag| tag.split('-').next()).filter(|number| !number.is_empty()) {
                 draft.component(component, &format!("v{number}"));
             }
         }
     }
-    // The sandbox of pods is no pod's own.
+    // No pod lists the sandbox image.
     for image in of_newest.iter().filter(|image| image.contains("/pause:")) {
         draft.image("The sandbox of every pod", image);
     }
     (draft, notes)
 }
 
-/// By tag, so that the manifest can be kept up to date; a digest stays where there is no tag.
+/// Prefers the tag, so that the manifest can be kept up to date. The digest is kept only if there is no tag.
 fn without_digest(image: &Reference) -> String {
     match image.tag() {
         Some(tag) => format!("{}:{tag}", image.name()),
@@ -187,9 +187,9 @@ fn without_digest(image: &Reference) -> String {
 fn runtimes(nodes: &[NodeInfo], draft: &mut ManifestDraft, notes: &mut Vec<String>) {
     let found: BTreeSet<&str> = nodes.iter().map(|node| node.container_runtime_version.as_str()).collect();
     for text in found {
-        // Debian adds to the versions that it packages: 26.1.5+dfsg1, 2.1.9~ds1.
+        // Debian adds suffixes to the versions that it packages: 26.1.5+dfsg1, 2.1.9~ds1.
         match text.split(['+', '~']).next().and_then(|text| text.split_once("://")) {
-            // The one that goes with the release takes its place.
+            // The release's default version replaces it.
             Some(("containerd", version)) if too_old("containerd", version, "").is_some() => {}
             Some(("containerd", version)) if names::is_label_value(version) => {
                 draft.runtimes.push(("containerd".into(), format!("v{}", version.trim_start_matches('v'))));
@@ -225,7 +225,7 @@ fn systems(nodes: &[NodeInfo], draft: &mut ManifestDraft, notes: &mut Vec<String
     }
 }
 
-/// `ID` and `VERSION_ID` of os-release, as far as its `PRETTY_NAME` tells them.
+/// Derives the os-release `ID` and `VERSION_ID` from `PRETTY_NAME`, if possible.
 fn system(pretty: &str) -> Option<(String, String)> {
     const KNOWN: [(&str, &str); 12] = [
         ("Debian GNU/Linux ", "debian"),
@@ -244,7 +244,7 @@ fn system(pretty: &str) -> Option<(String, String)> {
     let (rest, id) = KNOWN.iter().find_map(|(name, id)| Some((pretty.strip_prefix(name)?, *id)))?;
     let mut version: String = rest.chars().take_while(|letter| !letter.is_whitespace()).collect();
     if id == "ubuntu" {
-        // 22.04.4: the third number is of no release of its own.
+        // 22.04.4: the third number is not a separate release.
         version = version.split('.').take(2).collect::<Vec<_>>().join(".");
     }
     names::is_label_value(&version).then(|| (id.to_owned(), version)).filter(|(_, version)| !version.is_empty())
@@ -372,9 +372,9 @@ mod tests {
                 "Images that only dockerhub.kubekey.local has are left out, and stay there: dockerhub.kubekey.local/shop/web:1."
             ]
         );
-        // kk writes no settings for one that is older than 2.0.
+        // kk cannot configure containerd older than 2.0.
         assert_eq!(draft.runtimes, []);
-        // Others may have a registry that the connected side reaches.
+        // Other clusters may use a registry that the connected side can reach.
         let (draft, _) =
             describe("sample", &ClusterContents { of_kubekey: false, ..found }, &Catalog::built_in().unwrap());
         assert!(draft.to_yaml().contains("dockerhub.kubekey.local/shop/web:1"));

@@ -1,4 +1,4 @@
-//! `kk create manifest`: what clusters of some versions need, or what a running cluster has, as a manifest.
+//! `kk create manifest`: generates a manifest for given Kubernetes versions, or from a running cluster.
 
 mod closure;
 mod draft;
@@ -15,29 +15,29 @@ use crate::install::kubernetes::OLDEST;
 use crate::preset;
 pub(in crate::jobs) use draft::ManifestDraft;
 
-/// The program that runs, with its `v`.
+/// The version of the running binary, with the `v` prefix.
 pub(in crate::jobs) const OWN_VERSION: &str = concat!("v", env!("CARGO_PKG_VERSION"));
 
-/// What the command was asked to do.
+/// The options of `kk create manifest`.
 #[derive(Clone, Debug)]
 pub struct CreateManifestOptions {
     pub name: String,
-    /// Versions of Kubernetes; with `kubeconfig` those that are to be carried besides the cluster's own.
+    /// The Kubernetes versions. With `kubeconfig`, they are bundled in addition to the cluster's own.
     pub kubernetes: Vec<String>,
-    /// The version that a cluster comes from which is to be upgraded; it is not carried.
+    /// The version that a cluster is upgraded from; it is not bundled.
     pub from: Option<String>,
     pub arches: Vec<String>,
-    /// `registry` or `harbor`, where one is to be installed from the bundle.
+    /// `registry` or `harbor`, if a registry is to be installed from the bundle.
     pub registry: Option<String>,
-    /// Network plugins, by the names that cluster files have for them, apart by commas.
+    /// Comma-separated network plugins, by their cluster file names.
     pub network: String,
-    /// Load balancer before the API servers, as a cluster file names it; `none` for none.
+    /// The load balancer in front of the API servers, by its cluster file name, or `none`.
     pub load_balancer: String,
     /// Container runtime of nodes: `containerd` or `docker`.
     pub runtime: String,
-    /// By the names that `kk` has for them.
+    /// The addons, by the names that `kk` uses.
     pub addons: Vec<String>,
-    /// Of the cluster whose images are to be carried.
+    /// The kubeconfig of the cluster whose images are to be bundled.
     pub kubeconfig: Option<PathBuf>,
 }
 
@@ -70,7 +70,7 @@ pub async fn text(options: &CreateManifestOptions, events: &Events) -> Result<St
     Ok(draft.to_yaml())
 }
 
-/// Such a release serves clusters that others installed.
+/// Whether kk cannot install this release. It can still serve clusters installed by other tools.
 fn is_too_old(version: &str) -> bool {
     semver::Version::parse(version.trim_start_matches('v')).is_ok_and(|version| version < OLDEST)
 }

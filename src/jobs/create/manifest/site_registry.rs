@@ -1,16 +1,16 @@
-//! Images that a cluster of KubeKey takes from the registry of its site, by the names under which the connected side finds them.
+//! Maps the images that a KubeKey cluster pulls from its site's registry to their public names, which the connected side can fetch.
 
 use crate::catalog::Catalog;
 use crate::oci::Reference;
 use crate::oci::reference::DOCKER_HUB;
 
-/// Where all images of KubeKey are in one namespace, as they are in a registry with `namespaceOverride`.
+/// The public location with all KubeKey images in one namespace, as in a registry with `namespaceOverride`.
 const ALL_IN_ONE: &str = "registry.cn-beijing.aliyuncs.com/kubesphereio";
 
-/// Namespaces of Docker Hub that KubeKey copies whole.
+/// The Docker Hub namespaces that KubeKey copies entirely.
 const COPIED: [&str; 2] = ["library", "kubesphere"];
 
-/// The registry that KubeKey was told to take images from.
+/// The registry that KubeKey was configured to pull from.
 pub(super) struct SiteRegistry<'a> {
     pub host: String,
     /// The namespace of the control plane's images.
@@ -19,7 +19,7 @@ pub(super) struct SiteRegistry<'a> {
 }
 
 impl<'a> SiteRegistry<'a> {
-    /// Known by the image of the API server; `None` where that comes from a public place.
+    /// Detects the registry from the API server's image; `None` if that image comes from a public registry.
     pub fn of<'i>(images: impl IntoIterator<Item = &'i Reference>, catalog: &'a Catalog) -> Option<Self> {
         let (image, namespace) = images.into_iter().find_map(|image| {
             let (namespace, name) = image.repository().rsplit_once('/')?;
@@ -29,7 +29,7 @@ impl<'a> SiteRegistry<'a> {
         (!is_public).then(|| Self { host: image.host().to_owned(), namespace: namespace.to_owned(), catalog })
     }
 
-    /// The published name of an image in this registry; `None` for one that only the site has.
+    /// Returns the public name of an image in this registry; `None` if only the site has it.
     pub fn published(&self, image: &Reference) -> Option<String> {
         let path = format!("{}:{}", image.repository(), image.tag()?);
         let (namespace, name) = path.rsplit_once('/')?;

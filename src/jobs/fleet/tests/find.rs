@@ -40,7 +40,7 @@ fn a_layer_is_found_by_its_digest() {
     assert_eq!(images, ["shop/api:1", "shop/cart:1", "shop/jobs:1"].map(|image| Some(image.to_owned())));
 }
 
-/// Site, image, name and version, found by going through the bills of materials of what each site has.
+/// Returns site, image, name and version, found by a naive scan of each site's bills of materials.
 fn plainly(world: &World, has: &BTreeMap<String, Digest>, name: &str, below: Option<u32>) -> BTreeSet<String> {
     let mut found = BTreeSet::new();
     for (site, digest) in has {
@@ -83,7 +83,7 @@ fn plainly(world: &World, has: &BTreeMap<String, Digest>, name: &str, below: Opt
 proptest! {
     #![proptest_config(ProptestConfig { cases: 24, rng_seed: proptest::test_runner::RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
-    /// Releases, images and layers by chance; the answers are those of a plain search.
+    /// For random releases, images and layers, the results match those of a naive search.
     #[test]
     fn answers_are_those_of_a_plain_search(
         layers in prop::collection::vec(prop::collection::vec((0usize..5, 1u32..6), 0..4), 1..6),

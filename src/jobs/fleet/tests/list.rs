@@ -6,10 +6,10 @@ use crate::jobs::fleet::list;
 #[test]
 fn sites_are_listed_with_what_they_have() {
     let world = log4j();
-    // Imported is not installed, and both are there.
+    // An imported release is not an installed one, and both are listed.
     let newest = world.known().releases.last().unwrap().note.digest;
     world.file("east-1", &world.receipt("east-1", newest, NOW, DeliveryState::Imported, Some(NOW)), NOW);
-    // A receipt that another site signed says nothing.
+    // A receipt signed by another site is ignored.
     let forged = world.receipt("west-1", newest, NOW, DeliveryState::Installed, Some(NOW));
     world.file("south-1", &forged, NOW);
     let rows = list::rows(&world.known());

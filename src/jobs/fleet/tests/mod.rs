@@ -1,4 +1,4 @@
-//! Records of sites for the tests of each command, and where these are.
+//! Site records shared by the tests of each command, and the modules of those tests.
 
 mod add;
 mod find;
@@ -38,7 +38,7 @@ struct World {
     folder: tempfile::TempDir,
     records: Records,
     keys: BTreeMap<String, SigningKey>,
-    /// What layers have installed.
+    /// The packages installed in each layer.
     scans: Scans,
 }
 
@@ -60,7 +60,7 @@ impl World {
         self.keys.insert(name.to_owned(), key);
     }
 
-    /// A layer with these packages of Debian 12, as an image has it.
+    /// Builds an image layer with these Debian 12 packages.
     fn layer(&mut self, packages: &[(&str, &str, &str)]) -> Digest {
         let digest = Digest::of(format!("{packages:?}").as_bytes());
         let package = |(name, source, version): &(&str, &str, &str)| Package {
@@ -74,7 +74,7 @@ impl World {
             group: String::new(),
         };
         let system = System { id: "debian".into(), version: "12".into(), title: String::new() };
-        // Each layer has a file of its own, so that layers of one image add up.
+        // Each layer uses its own status file, so that the packages of an image's layers add up.
         let note = format!("var/lib/dpkg/status.d/{}", digest.hex());
         let found = [
             ("etc/os-release".to_owned(), FoundInLayer::Release(system)),
@@ -84,7 +84,7 @@ impl World {
         digest
     }
 
-    /// A release of an application with these images, each of these layers.
+    /// Records a release of an application with these images and their layers.
     fn release(&self, application: &str, version: &str, exported: i64, images: &[(&str, Vec<Digest>)]) -> Digest {
         let entry = |path: &str| {
             let sha256 = Digest::of(format!("{path}{version}").as_bytes());
@@ -149,7 +149,7 @@ impl World {
             .unwrap()
     }
 
-    /// Puts a receipt where `kk sites take` does.
+    /// Stores a receipt where `kk sites take` would.
     fn file(&self, site: &str, signed: &SignedReceipt, filed: i64) {
         let known = self.records.sites().unwrap().found;
         let site = known.iter().find(|one| one.name == site).unwrap();
@@ -171,7 +171,7 @@ impl World {
     }
 }
 
-/// `site release image name version`, for each thing that was found.
+/// Returns `site release image name version` for each match.
 fn told(found: &Found) -> Vec<String> {
     let line = |hit: &super::find::Hit| {
         let things = hit
@@ -209,11 +209,11 @@ fn log4j() -> World {
     let good = world.release("shop", "2026.12.0", NOW - DAY, &images(Some(fixed)));
     world.has("east-1", bad, NOW - 30 * DAY);
     world.has("east-2", bad, NOW - 40 * DAY);
-    // It had the vulnerable release once.
+    // This site had the vulnerable release earlier.
     world.has("north-1", bad, NOW - 50 * DAY);
     world.has("north-1", good, NOW - DAY);
     world.has("west-1", old, NOW - 150 * DAY);
-    // Its release is on no record.
+    // This site's release is not in the records.
     world.has("west-2", Digest::of(b"another"), NOW - DAY);
     world
 }

@@ -1,10 +1,10 @@
-//! `kk sites export`: the page with all sites.
+//! `kk sites -o sites.html`: the page with all sites.
 
 use super::*;
 use crate::jobs::artifact::sbom::tests::check_markup;
 use crate::jobs::fleet::page;
 
-/// What somebody may write into records to break the page. None of it is to stand there as it is.
+/// Text in the records that could break the page. It must never appear unescaped.
 const HOSTILE: &str = "</td></li><script>alert('x')</script>\"&\u{202e}";
 
 #[test]
@@ -45,7 +45,7 @@ fn sites_to_write_to_come_first_and_what_is_not_known_is_said() {
         model.sites.iter().map(|site| (site.name.as_str(), site.overdue, !site.reasons.is_empty())).collect();
     let first = sites.iter().take_while(|(_, overdue, _)| *overdue).count();
     assert!(first > 0 && sites[first..].iter().all(|(_, overdue, _)| !overdue), "{sites:?}");
-    // The release of west-2 is on no record, and south-1 has sent nothing.
+    // The release of west-2 is not in the records, and south-1 has sent nothing.
     let unclear: BTreeSet<&str> = sites.iter().filter(|(_, _, unclear)| *unclear).map(|(name, ..)| *name).collect();
     assert!(unclear.contains("west-2") && unclear.contains("south-1") && !unclear.contains("east-1"), "{sites:?}");
     let text = page::render(&model, Language::Chinese).unwrap();

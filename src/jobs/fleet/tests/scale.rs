@@ -1,11 +1,11 @@
-//! Records of many sites, to be measured: written when `scripts/bench sites` asks for them.
+//! Records of many sites for benchmarks, written when `scripts/bench sites` requests them.
 
 use super::*;
 
-/// Names the directory that they are written to.
+/// The environment variable with the output directory.
 const FOLDER: &str = "KK_BENCH_RECORDS";
 
-/// Sites, products and releases of each, images of a release, layers in all, packages in a layer.
+/// The numbers of sites, products, releases per product, images per release, layers in total, and packages per layer.
 const SITES: usize = 1000;
 const PRODUCTS: [&str; 3] = ["base", "shop", "reports"];
 const RELEASES: usize = 20;
@@ -13,7 +13,7 @@ const IMAGES: usize = 30;
 const LAYERS: usize = 60;
 const PACKAGES: usize = 80;
 
-/// A receipt's file, as `kk sites take` writes it.
+/// Writes a receipt's file as `kk sites take` does.
 fn file(folder: &std::path::Path, signed: &SignedReceipt) {
     let folder = folder.join(site::RECEIPTS);
     fs::create_dir_all(&folder).unwrap();

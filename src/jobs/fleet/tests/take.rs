@@ -1,4 +1,4 @@
-//! `kk sites take`: what comes back from sites.
+//! `kk sites take`: files returned by sites.
 
 use std::os::unix::fs::symlink;
 use std::path::PathBuf;
@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use super::*;
 use crate::jobs::fleet::take;
 
-/// What a file was, its site, and whether it is new.
+/// A file's kind, its site, and whether it is new.
 type Told = (take::Kept, Option<String>, bool);
 
 fn run(world: &World, files: &[PathBuf]) -> (Vec<Told>, Vec<String>) {
@@ -22,7 +22,7 @@ fn receipts_are_filed_under_the_site_whose_key_signed_them() {
     let path = |name: &str| world.folder.path().join(name);
     let digest = world.known().releases[0].note.digest;
     let signed = |site: &str| world.receipt(site, digest, NOW, DeliveryState::Upgraded, Some(NOW));
-    // The name in a receipt decides nothing: several customers may have a cluster of the same name.
+    // The name in a receipt is ignored, because several customers may have clusters with the same name.
     fs::write(path("typed.txt"), format!("they said:\n{}", signed("south-1").lines())).unwrap();
     fs::write(path("many.txt"), [signed("south-1"), signed("west-1")].map(|one| one.compact()).join("\n")).unwrap();
     let key = SigningKey::generate("stranger").unwrap();
@@ -40,7 +40,7 @@ fn receipts_are_filed_under_the_site_whose_key_signed_them() {
     assert_eq!(refused.len(), 4);
     assert!(world.find("libc6").hits.iter().any(|hit| hit.site == "south-1"));
 
-    // A directory that leads elsewhere is not written to.
+    // A directory that is a symlink to another place is not written to.
     world.site("trap-1", Language::English);
     let elsewhere = tempfile::tempdir().unwrap();
     symlink(elsewhere.path(), world.records.site_folder("trap-1").join(site::RECEIPTS)).unwrap();

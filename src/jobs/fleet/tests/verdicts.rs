@@ -218,7 +218,7 @@ proptest! {
             remove_from(files.get(file).unwrap_or(&root.join("releases/shop-1.0").join(BILL)), how, at);
         }
         let known = world.known();
-        // A question that is refused clears nobody.
+        // A rejected query does not declare any site unaffected.
         for database in questions.iter().filter_map(|text| question::read(text, &[], &event::silent()).ok()) {
             let found = super::super::find::found(&Survey::of(&known, &database, &event::silent()));
             prop_assert_ne!(found.results["east-1"], NotAffected, "{:?}", database);
