@@ -1,5 +1,5 @@
-//! Checks before hosts leave a cluster: what is working elsewhere, the state of etcd, and the node's pods. Also reports the foreign files
-//! that remain on them.
+//! Checks before hosts leave a cluster: the lead control plane, the state of etcd, and the pods on the node. Also reports the foreign
+//! files that remain on the hosts.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
