@@ -1,4 +1,4 @@
-//! `kk key`, and reading the keys that the user names: those that sign, those that are trusted, and who vouches for them.
+//! `kk key`, and loading of signing keys, trusted keys and endorsements.
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;
@@ -17,7 +17,7 @@ use crate::trust::{
     self, Endorsement, LONGEST_CHAIN, Namespace, PublicKey, SignatureFile, SigningKey, SigningKeyError,
 };
 
-/// Reads a key that signs; asks for its passphrase if it has one.
+/// Reads a signing key. Prompts for its passphrase if it has one.
 pub fn signing_key(path: &Path, passphrase: &Passphrase) -> Result<SigningKey, JobError> {
     let text = disk::read_secret(path, DocumentKind::PrivateKey).map_err(unreadable(path))?;
     let wrong = |source| JobError::new(Kind::File, format!("{} cannot sign", path.display())).because(source);
@@ -32,7 +32,7 @@ pub fn signing_key(path: &Path, passphrase: &Passphrase) -> Result<SigningKey, J
     SigningKey::read(&text, Some(&passphrase)).map_err(wrong)
 }
 
-/// The keys in these files: `.pub` files, several lines, or allowed signers.
+/// Reads the keys in these files: `.pub` files, one key per line, or allowed signers files.
 pub fn trusted(paths: &[PathBuf], namespace: Namespace) -> Result<Vec<PublicKey>, JobError> {
     let mut keys = Vec::new();
     for path in paths {
@@ -44,14 +44,14 @@ pub fn trusted(paths: &[PathBuf], namespace: Namespace) -> Result<Vec<PublicKey>
     Ok(keys)
 }
 
-/// The one key in a `.pub` file.
+/// Reads the single key in a `.pub` file.
 pub fn public_key(path: &Path) -> Result<PublicKey, JobError> {
     let text = read(path)?;
     PublicKey::parse(&text)
         .map_err(|source| JobError::new(Kind::File, format!("{} is not a public key", path.display())).because(source))
 }
 
-/// Who vouches for this key: what `kk key endorse` wrote beside its `.pub` file, if it is there.
+/// Reads the endorsements that `kk key endorse` wrote next to this key's `.pub` file, if any.
 pub fn endorsements(key: &Path) -> Result<Vec<Endorsement>, JobError> {
     let path = beside(key, ".endorsed");
     if !path.exists() {
@@ -62,7 +62,7 @@ pub fn endorsements(key: &Path) -> Result<Vec<Endorsement>, JobError> {
     })
 }
 
-/// A file named like another with an ending more: `release-key.pub` beside `release-key`.
+/// Appends a suffix to a path: `release-key` becomes `release-key.pub`.
 pub fn beside(path: &Path, ending: &str) -> PathBuf {
     let mut name = OsString::from(path);
     name.push(ending);
@@ -77,28 +77,26 @@ fn unreadable(path: &Path) -> impl Fn(io::Error) -> JobError {
     move |source| JobError::new(Kind::File, format!("{} cannot be read", path.display())).because(source)
 }
 
-/// What the command was asked to do.
 pub struct GenerateKeyOptions {
-    /// The file of the secret half; the other one ends with `.pub`.
+    /// The private key file. The public key file has the suffix `.pub`.
     pub output: PathBuf,
-    /// How others will call the key.
+    /// The name under which others see the key.
     pub comment: String,
     /// `None` leaves the file unprotected.
     pub passphrase: Option<Passphrase>,
 }
 
-/// What was made.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct GeneratedKey {
     pub key: PathBuf,
     pub public_key: PathBuf,
-    /// The content of the public file.
+    /// The content of the public key file.
     pub line: String,
     pub fingerprint: String,
 }
 
-/// Makes a key and writes both halves. Neither file is ever replaced.
+/// Generates a key pair and writes both files. Never overwrites either.
 pub fn generate(options: &GenerateKeyOptions) -> Result<GeneratedKey, JobError> {
     let public = beside(&options.output, ".pub");
     for path in [&options.output, &public] {
@@ -120,7 +118,7 @@ pub fn generate(options: &GenerateKeyOptions) -> Result<GeneratedKey, JobError> 
     Ok(GeneratedKey { key: options.output.clone(), public_key: public, line, fingerprint: key.public().fingerprint() })
 }
 
-/// A passphrase that a person gives twice, or a file once.
+/// Gets a new passphrase: prompts twice, or reads a file once.
 fn new_passphrase(from: &Passphrase, output: &Path) -> Result<SecretString, JobError> {
     let Some(first) = from.get(&format!("New passphrase for {}: ", output.display()))? else {
         return Err(JobError::new(Kind::Usage, "there is no terminal to ask for a passphrase").hint(
@@ -149,7 +147,6 @@ fn write_new(path: &Path, text: &str, access: FileAccess) -> Result<(), JobError
     write().map_err(|source| JobError::internal(format!("{} cannot be written", path.display()), source))
 }
 
-/// What the command was asked to do.
 pub struct EndorseOptions {
     /// The key that sites trust.
     pub key: PathBuf,
@@ -158,7 +155,6 @@ pub struct EndorseOptions {
     pub new: PathBuf,
 }
 
-/// What was endorsed.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Endorsed {
@@ -169,8 +165,8 @@ pub struct Endorsed {
     pub by: String,
 }
 
-/// Writes the endorsement beside the new key, where `kk artifact sign` finds it, together with those that the old key
-/// has itself: so a site that trusts any key of the chain follows it.
+/// Writes the endorsement next to the new key, where `kk artifact sign` finds it. Includes the old key's own endorsements, so a site that
+/// trusts any key in the chain accepts the new one.
 pub fn endorse(options: &EndorseOptions) -> Result<Endorsed, JobError> {
     let new = public_key(&options.new)?;
     let path = endorsed_path(&options.new)?;
@@ -194,26 +190,25 @@ fn endorsed_path(public: &Path) -> Result<PathBuf, JobError> {
     }
 }
 
-/// Whom a site trusts, and how far releases have come.
+/// A site's trusted keys and highest accepted releases.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct TrustedKeys {
     pub keys: Vec<ListedKey>,
-    /// Highest accepted release by name of the bundle.
+    /// Highest accepted release, by bundle name.
     pub releases: BTreeMap<String, u64>,
 }
 
-/// One key.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ListedKey {
     pub fingerprint: String,
     pub name: String,
-    /// `trusted`, `revoked`, or who vouched for it.
+    /// `trusted`, `revoked`, or the key that endorsed it.
     pub standing: String,
 }
 
-/// The keys of the cluster file, and those that they vouched for in bundles that the site accepted.
+/// Lists the keys of the cluster file, and the keys that they endorsed in bundles that the site accepted.
 pub fn list(cluster_file: &Path) -> Result<TrustedKeys, JobError> {
     let cluster = files::cluster(cluster_file)?;
     let record = TrustRecord::of(&cluster)?;

@@ -10,7 +10,7 @@ use crate::files;
 use crate::install::kubernetes;
 use crate::site::Site;
 
-/// The kubeconfig, with a new certificate where the old one is in its last week. The site's own copy is kept as new.
+/// Returns the kubeconfig, renewing its certificate if that expires within a week. Also updates the site's copy.
 pub fn run(cluster_file: &Path) -> Result<SecretString, JobError> {
     let cluster = files::cluster(cluster_file)?;
     let site = Site::of_cluster(&cluster)?;
@@ -21,7 +21,7 @@ pub fn run(cluster_file: &Path) -> Result<SecretString, JobError> {
     Ok(content)
 }
 
-/// Writes it to a file with mode 0600.
+/// Writes the kubeconfig to a file with mode 0600.
 pub fn write(path: &Path, content: &SecretString) -> Result<(), JobError> {
     files::write_whole(path, content.expose_secret().as_bytes(), FileAccess::Private)
 }

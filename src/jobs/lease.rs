@@ -1,4 +1,4 @@
-//! `kk lease break`: the hosts are taken from a run that was killed.
+//! `kk lease break`: releases the host leases of a run that was killed.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -13,7 +13,6 @@ use crate::host::part::script::RecordPaths;
 use crate::run::{Command, lease};
 use crate::site::{ConnectOptions, Hosts, Site, leases};
 
-/// What the command was asked to do.
 pub struct LeaseOptions {
     pub cluster_file: PathBuf,
     /// Asks the user a question; always yes with `--yes`.
@@ -27,10 +26,9 @@ pub struct BrokenLeases {
     pub hosts: BTreeMap<String, HeldLease>,
 }
 
-/// Looks, says what it risks, asks, breaks.
+/// Reads the leases, warns about the risk, asks for confirmation, then breaks them.
 ///
-/// # Errors
-/// One of the runs is at work: it is to be ended where it runs. No lease is broken then.
+/// Fails without breaking any lease if one of the runs is still active: that run must be stopped on its own machine.
 pub async fn run(options: LeaseOptions, events: Events) -> Result<BrokenLeases, JobError> {
     let cluster = files::cluster(&options.cluster_file)?;
     let site = Site::open(&cluster)?;
@@ -47,7 +45,7 @@ pub async fn run(options: LeaseOptions, events: Events) -> Result<BrokenLeases, 
         .into_iter()
         .filter_map(|(host, lease)| if let Lease::Held(held) = lease { Some((host, held)) } else { None })
         .collect();
-    // A run of this very directory has ended: its lock is held here.
+    // A run from this site directory has ended, because this process holds the directory's lock.
     let at_work = |held: &&HeldLease| !held.is_killed() && held.id != lock.holder().id;
     let (named, working): (Vec<_>, Vec<_>) = (held.iter().collect(), held.values().filter(at_work).collect());
     if !working.is_empty() {
@@ -58,7 +56,7 @@ pub async fn run(options: LeaseOptions, events: Events) -> Result<BrokenLeases, 
     if held.is_empty() {
         return Ok(BrokenLeases { hosts: held });
     }
-    // Said also where nobody is asked.
+    // Warn even if there is no prompt.
     events.emit(Event::Warning { message: risk(&named) });
     if !(options.confirm)("Break the lease?") {
         return Err(JobError::new(Kind::Declined, "no lease was broken"));
@@ -81,7 +79,7 @@ pub async fn run(options: LeaseOptions, events: Events) -> Result<BrokenLeases, 
     Ok(BrokenLeases { hosts: held })
 }
 
-/// What it risks.
+/// Describes the risk of breaking these leases.
 fn risk(held: &[(&String, &HeldLease)]) -> String {
     let quiet = held.iter().map(|(_, held)| held.quiet).min().unwrap_or(0) / 60;
     format!(

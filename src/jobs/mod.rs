@@ -42,7 +42,7 @@ pub(crate) mod support_bundle;
 pub(crate) mod upgrade;
 pub(crate) mod web_ui;
 
-/// `node1, node2`
+/// Joins host names: `node1, node2`.
 fn names(hosts: &[&crate::cluster::Host]) -> String {
     hosts.iter().map(|host| host.name.as_str()).collect::<Vec<_>>().join(", ")
 }

@@ -1,5 +1,5 @@
-//! Where passwords and passphrases enter that no cluster file has: from a file, an open descriptor, or a person. Never
-//! from a command line.
+//! Reads passwords and passphrases that are not in the cluster file from a file, a file descriptor or a prompt. Never from the command
+//! line.
 
 use std::fmt;
 use std::path::{Path, PathBuf};
@@ -10,22 +10,22 @@ use secrecy::{ExposeSecret, SecretString};
 use crate::disk::{self, DocumentKind};
 use crate::error::{JobError, Kind};
 
-/// The password of an account that a file has alone.
+/// Reads an account's password from a file that contains nothing else.
 pub fn of_account(file: &Path) -> Result<SecretString, JobError> {
     let text = disk::read_secret(file, DocumentKind::Password)
         .map_err(|source| JobError::new(Kind::File, format!("cannot read {}", file.display())).because(source))?;
     Ok(SecretString::from(text.expose_secret().trim_end_matches(['\r', '\n']).to_owned()))
 }
 
-/// Asks a person; `None` where nobody can be asked.
+/// Prompts the user. Returns `None` if prompting is not possible.
 pub type AskPassphrase = dyn Fn(&str) -> Option<SecretString> + Send + Sync;
 
 /// Where a passphrase comes from.
 #[derive(Clone)]
 pub struct Passphrase {
-    /// A file whose first line it is; `/dev/fd/N` for a descriptor.
+    /// A file with the passphrase on its first line; `/dev/fd/N` for a descriptor.
     pub file: Option<PathBuf>,
-    /// Asked where there is no file.
+    /// Called if there is no file.
     pub ask: Arc<AskPassphrase>,
 }
 
@@ -36,7 +36,7 @@ impl fmt::Debug for Passphrase {
 }
 
 impl Passphrase {
-    /// The passphrase; `None` where neither a file nor a person gives one.
+    /// Returns the passphrase, or `None` if neither a file nor the prompt provides one.
     pub fn get(&self, question: &str) -> Result<Option<SecretString>, JobError> {
         let Some(path) = &self.file else { return Ok((self.ask)(question)) };
         let text = disk::read_secret(path, DocumentKind::Passphrase).map_err(|source| {

@@ -1,4 +1,4 @@
-//! Programs named `kk-*`: each adds a command to `kk`, as kubectl's plugins do.
+//! Executables named `kk-*`: each adds a command to `kk`, like kubectl plugins.
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;
@@ -7,26 +7,25 @@ use std::path::{Path, PathBuf};
 
 use serde::Serialize;
 
-/// What the names of plugins begin with.
 const PREFIX: &str = "kk-";
 
-/// One program.
+/// A plugin executable.
 #[derive(Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Plugin {
     pub path: PathBuf,
-    /// What is run in its place: a command of `kk`, or a program in an earlier directory.
+    /// The `kk` command, or the executable in an earlier directory, that shadows this plugin.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub hidden_by: Option<String>,
 }
 
-/// The directories of the PATH. Relative ones are left out: what is run must not depend on where it is run.
+/// Returns the absolute directories of the PATH. Plugin lookup must not depend on the working directory.
 pub fn search_path() -> Vec<PathBuf> {
     let path = std::env::var_os("PATH").unwrap_or_default();
     std::env::split_paths(&path).filter(|folder| folder.is_absolute()).collect()
 }
 
-/// Every plugin in these directories, in their order. `is_own` tells the names of `kk`'s own commands.
+/// Lists the plugins in these directories, in order. `is_own` recognizes the names of built-in commands.
 pub fn list(folders: &[PathBuf], is_own: impl Fn(&str) -> bool) -> Vec<Plugin> {
     let mut known: BTreeMap<String, PathBuf> = BTreeMap::new();
     let mut plugins: Vec<Plugin> = Vec::new();
@@ -37,7 +36,7 @@ pub fn list(folders: &[PathBuf], is_own: impl Fn(&str) -> bool) -> Vec<Plugin> {
         names.sort();
         for name in names {
             let path = folder.join(&name);
-            // A directory may be named twice.
+            // A directory may be listed twice.
             if !is_program(&path) || plugins.iter().any(|plugin| plugin.path == path) {
                 continue;
             }
@@ -53,8 +52,8 @@ pub fn list(folders: &[PathBuf], is_own: impl Fn(&str) -> bool) -> Vec<Plugin> {
     plugins
 }
 
-/// The program that the words of a command line mean, and how many of them are its name: `kk backup s3 now` is `kk-backup-s3`
-/// with one argument where that is there, and else `kk-backup` with two. A dash in a word is a `_` in the program's name.
+/// Returns the plugin for a command line, and how many words form its name. `kk backup s3 now` runs `kk-backup-s3` with one argument if
+/// that exists, or else `kk-backup` with two. A dash in a word becomes `_` in the file name.
 pub fn find(words: &[OsString], folders: &[PathBuf], is_own: impl Fn(&str) -> bool) -> Option<(PathBuf, usize)> {
     let is_name = |word: &&str| !word.is_empty() && !word.starts_with('-') && !word.contains(['/', '\0']);
     let names: Vec<&str> = words.iter().map_while(|word| word.to_str().filter(is_name)).collect();
@@ -68,7 +67,7 @@ pub fn find(words: &[OsString], folders: &[PathBuf], is_own: impl Fn(&str) -> bo
     })
 }
 
-/// Whether this is a file that may be run.
+/// Whether the path is an executable file.
 pub fn is_program(path: &Path) -> bool {
     path.metadata().is_ok_and(|found| found.is_file() && found.permissions().mode() & 0o111 != 0)
 }

@@ -1,4 +1,4 @@
-//! `kk precheck`: whether hosts are fit for the cluster of a file, before there is a bundle. Changes nothing.
+//! `kk precheck`: checks that hosts meet the cluster file's requirements, without a bundle. Changes nothing.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -17,13 +17,12 @@ use crate::plan::InstallExtent;
 use crate::plan::preflight::{self, Finding, PreflightNeeds, Severity};
 use crate::site::{ConnectOptions, Hosts, Site, facts, leases, reason, supplied_certificates};
 
-/// What the command was asked to do.
 pub struct PrecheckOptions {
     pub cluster_file: PathBuf,
     pub connect: ConnectOptions,
 }
 
-/// What was found.
+/// The result of `kk precheck`.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Precheck {
@@ -39,16 +38,16 @@ pub struct Precheck {
 pub struct HostCheck {
     pub name: String,
     pub roles: Vec<String>,
-    /// Why it cannot be read.
+    /// Why the host's facts could not be read.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub trouble: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub facts: Option<Facts>,
-    /// Of [`PROGRAMS`], those that are there.
+    /// The entries of [`PROGRAMS`] that are installed.
     pub programs: BTreeSet<String>,
 }
 
-/// The programs that KubeKey looks for. What a host needs and lacks is a finding in any case.
+/// The binaries that KubeKey checks for. A missing required binary is a finding regardless of this list.
 pub const PROGRAMS: [&str; 13] = [
     "sudo",
     "curl",
@@ -65,12 +64,12 @@ pub const PROGRAMS: [&str; 13] = [
     "rbd",
 ];
 
-/// How long a host may take to write 200 times.
+/// Timeout for the 200 test writes.
 const LIMIT: Duration = Duration::from_secs(60);
-/// Small writes, each of the size that etcd's log has on average, and through to the disk.
+/// Number of synchronous test writes, each the average size of a write to etcd's log.
 const WRITES: u32 = 200;
 
-/// Looks at all hosts that can be reached, and makes the checks that need no bundle.
+/// Inspects all reachable hosts, and runs the checks that need no bundle.
 pub async fn run(options: &PrecheckOptions, events: &Events) -> Result<Precheck, JobError> {
     let cluster = files::cluster_to_install(&options.cluster_file)?;
     supplied_certificates::refuse_unfit(&cluster)?;
@@ -94,7 +93,7 @@ pub async fn run(options: &PrecheckOptions, events: &Events) -> Result<Precheck,
     Ok(Precheck { hosts: hosts.collect(), cluster: cluster.name.clone(), findings })
 }
 
-/// Which programs are there, and how quick the disk is that etcd will wait for. A host that does not say has neither.
+/// Finds the installed binaries and measures the latency of etcd's disk. Both stay empty for a host that does not respond.
 async fn look_further(
     cluster: &Cluster,
     hosts: &Hosts,
@@ -118,7 +117,7 @@ async fn look_further(
     programs
 }
 
-/// Names the programs, and writes a little file into this directory, or into the next one above that is there, and removes it.
+/// Returns a script that lists the binaries, then writes and removes a small file in this directory or its nearest existing ancestor.
 fn script(folder: Option<&str>) -> String {
     let programs = PROGRAMS.join(" ");
     let mut text =
@@ -134,12 +133,12 @@ fn script(folder: Option<&str>) -> String {
     text
 }
 
-/// `460000 bytes (460 kB, 449 KiB) copied, 0.123 s, 3.7 MB/s`
+/// Parses the seconds from `460000 bytes (460 kB, 449 KiB) copied, 0.123 s, 3.7 MB/s`.
 fn seconds_of_dd(output: &str) -> Option<f64> {
     output.lines().find_map(|line| line.split_once(" copied, ")?.1.split_whitespace().next()?.parse().ok())
 }
 
-/// What makes a script that runs this stop.
+/// Turns a failed precheck into an error, so that a calling script stops.
 pub fn verdict(found: &Precheck) -> Result<(), JobError> {
     let troubles = found.hosts.iter().filter(|host| host.trouble.is_some()).count();
     let errors = found.findings.iter().filter(|finding| finding.severity == Severity::Error).count();

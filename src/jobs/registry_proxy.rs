@@ -1,4 +1,4 @@
-//! `kk host registry-proxy`: the service by which Docker pulls from the private registry; see [`crate::image::docker`].
+//! `kk host registry-proxy`: the service through which Docker pulls from the private registry; see [`crate::image::docker`].
 
 use std::collections::HashMap;
 use std::net::SocketAddr;
@@ -19,24 +19,23 @@ use crate::image::serve::tls::server_config;
 use crate::install::certs::{self, CertificateRequest, Pair, Usage};
 use crate::peer::PeerToken;
 
-/// Certificates that are kept, by the name of the registry.
+/// Size of the certificate cache, which is keyed by registry name.
 const CERTIFICATES: usize = 256;
 
-/// They live as long as the service runs, and Docker trusts their CA until that ends.
+/// The certificates must stay valid as long as the service runs, and Docker trusts their CA until then.
 const DAYS: i64 = 3650;
 
-/// What the command was asked to do.
 pub struct RegistryProxyOptions {
     pub listen: SocketAddr,
     /// containerd's directory with a `hosts.toml` for each registry.
     pub hosts: PathBuf,
-    /// For what must stay the same while Docker runs.
+    /// Directory for state that must not change while Docker runs.
     pub state: PathBuf,
-    /// Hosts that registries may lead to.
+    /// Hosts that registries may redirect to.
     pub allowed: Vec<String>,
 }
 
-/// Serves until the process ends. systemd is told when Docker may start.
+/// Serves until the process ends. Notifies systemd when Docker may start.
 pub async fn run(options: &RegistryProxyOptions, events: Events) -> Result<(), JobError> {
     let (authority, word) = state(&options.state, options.listen)?;
     let listener = TcpListener::bind(options.listen).await.map_err(|error| {
@@ -49,7 +48,7 @@ pub async fn run(options: &RegistryProxyOptions, events: Events) -> Result<(), J
     Ok(())
 }
 
-/// The CA and the word that Docker knows, made by the first start. `docker.env` has what Docker must be started with.
+/// Returns the CA and the secret shared with Docker, creating both on first start. `docker.env` has Docker's required environment.
 fn state(folder: &Path, listen: SocketAddr) -> Result<(Pair, SecretString), JobError> {
     let [certificate, key, word, environment] =
         ["ca.crt", "ca.key", "word", "docker.env"].map(|name| folder.join(name));
@@ -57,7 +56,7 @@ fn state(folder: &Path, listen: SocketAddr) -> Result<(Pair, SecretString), JobE
         let message = format!("cannot read or write {}", path.display());
         move |error: std::io::Error| JobError::new(Kind::File, message).because(error)
     };
-    // It is written last.
+    // This file is written last.
     if !environment.exists() {
         let made = certs::authority("registry proxy of this host")
             .map_err(|error| JobError::internal("cannot make a CA", error))?;
@@ -80,7 +79,7 @@ fn state(folder: &Path, listen: SocketAddr) -> Result<(Pair, SecretString), JobE
     Ok((authority, disk::read_secret(&word, DocumentKind::Password).map_err(unusable(&word))?))
 }
 
-/// A certificate for each name that Docker asks for.
+/// Returns a callback that issues a certificate for each name that Docker requests.
 fn certify(authority: Pair) -> Certify {
     let known: Mutex<HashMap<String, Arc<ServerConfig>>> = Mutex::default();
     Box::new(move |name| {
@@ -106,7 +105,7 @@ fn certify(authority: Pair) -> Certify {
     })
 }
 
-/// `READY=1`, where systemd waits for it (sd_notify(3)).
+/// Sends `READY=1` if systemd waits for it (sd_notify(3)).
 fn tell_systemd() -> std::io::Result<()> {
     let Some(socket) = std::env::var_os("NOTIFY_SOCKET") else { return Ok(()) };
     UnixDatagram::unbound()?.send_to(b"READY=1", Path::new(&socket)).map(|_| ())

@@ -1,4 +1,4 @@
-//! `kk relay`: alerts go on to robots of messengers.
+//! `kk relay`: forwards alerts to chat bots.
 
 use std::net::SocketAddr;
 use std::path::PathBuf;
@@ -12,12 +12,11 @@ use crate::event::Events;
 use crate::image::tls::{ServerTrust, client_config};
 use crate::relay::{self, RelayConfig};
 
-/// How long a robot may take.
+/// Timeout for a request to a bot.
 const PATIENCE: Duration = Duration::from_secs(20);
 
-/// What the command was asked to do.
 pub struct RelayOptions {
-    /// Names the robots.
+    /// The file that lists the bots.
     pub config: PathBuf,
     pub listen: SocketAddr,
 }
@@ -35,7 +34,7 @@ pub async fn run(options: &RelayOptions, events: Events) -> Result<(), JobError>
     let client = reqwest::Client::builder()
         .tls_backend_preconfigured(tls)
         .timeout(PATIENCE)
-        // Whoever leads elsewhere would get the token.
+        // A redirect would leak the token to its target.
         .redirect(reqwest::redirect::Policy::none())
         .build()
         .map_err(|error| setup(error.into()))?;

@@ -1,4 +1,4 @@
-//! `kk status`: how a cluster is. Changes nothing.
+//! `kk status`: reports the health of a cluster. Changes nothing.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -24,7 +24,6 @@ use crate::plan::status::{self, ClusterStatus, ConcernStatus, StatusLine};
 use crate::probe::Outcomes;
 use crate::site::{ConnectOptions, Hosts, Site, drift, reason};
 
-/// What the command was asked to do.
 pub struct StatusOptions {
     pub cluster_file: PathBuf,
     pub connect: ConnectOptions,
@@ -32,19 +31,19 @@ pub struct StatusOptions {
     pub probe: bool,
 }
 
-/// How long a host may take to look around.
+/// Timeout for a host's status script.
 const LIMIT: Duration = Duration::from_secs(120);
-/// How long the registry may take for a handshake.
+/// Timeout for the registry handshake.
 const REGISTRY: Duration = Duration::from_secs(5);
-/// What to do about drift.
+/// Hint for drift.
 const PUT_RIGHT: &str = "kk create cluster --dry-run with the bundle shows the differences line by line; without \
                          --dry-run it repairs them";
-/// What to do where the hosts have new addresses.
+/// Hint for hosts that have new addresses.
 const MOVED: &str = "if the hosts have new addresses, run kk move with this cluster file; it keeps all data";
-/// Certificates that end within so many seconds are told of: 30 days.
+/// Certificates that expire within this many seconds (30 days) are reported.
 const WITHIN: i64 = 30 * 86_400;
 
-/// Looks at the hosts that can be reached; the others are told of.
+/// Inspects the reachable hosts, and reports the others as unreachable.
 pub async fn run(options: &StatusOptions, events: &Events) -> Result<ClusterStatus, JobError> {
     let cluster = files::cluster(&options.cluster_file)?;
     let site = Site::of_cluster(&cluster)?;
@@ -65,12 +64,12 @@ pub async fn probe(cluster: &Cluster, site: &Site, sessions: &Hosts) -> Result<O
     Ok(kube::probe::run(&probe, sessions, |_| false).await)
 }
 
-/// Says that the cluster is checked, which may take half a minute.
+/// Runs the check as a progress phase, because it may take half a minute.
 pub async fn checking<T>(events: &Events, looking: impl Future<Output = Result<T, JobError>>) -> Result<T, JobError> {
     phase("check-cluster", "Check the cluster", events, looking).await
 }
 
-/// The state of a cluster, over sessions that are there already.
+/// Returns the state of a cluster, using existing sessions.
 pub async fn look_at(
     cluster: &Cluster,
     site: &Site,
@@ -81,7 +80,7 @@ pub async fn look_at(
     look_closely(cluster, site, sessions, unreachable, connect).await.0
 }
 
-/// The state of a cluster and every certificate, over sessions that are there already.
+/// Returns the state of a cluster and every certificate, using existing sessions.
 pub async fn look_closely(
     cluster: &Cluster,
     site: &Site,
@@ -129,14 +128,14 @@ async fn look_around(cluster: &Cluster, host: &Host, sessions: &Hosts, why: Opti
     status::HostStatus { name: host.name.clone(), roles, signs }
 }
 
-/// What was seen on a port of the registry that kk installed.
+/// The result of probing a port of the registry that kk installed.
 struct RegistryPort {
-    /// The one from which nodes pull; registries of earlier releases have none.
+    /// Whether this is the port that nodes pull from. Registries of earlier releases have no such port.
     for_nodes: bool,
     line: StatusLine,
 }
 
-/// Whether the registry that kk installed takes up connections, on its own port and on that for nodes.
+/// Checks that the registry that kk installed accepts connections on its main port and on the port for nodes.
 async fn registry_ports(cluster: &Cluster, sessions: &Hosts) -> Vec<RegistryPort> {
     let Some(address) = registry::RegistryAddress::of(cluster) else { return Vec::new() };
     let (own, for_nodes) = (address.port, registry::port_for_nodes(cluster));
@@ -160,7 +159,7 @@ async fn registry_ports(cluster: &Cluster, sessions: &Hosts) -> Vec<RegistryPort
     futures::future::join_all(seen).await
 }
 
-/// Whether the pages of monitoring take up connections. Every node has them, and the first one that can be reached is asked.
+/// Checks that the monitoring UI accepts connections. Every node serves it, so the first reachable one is queried.
 async fn pages_lines(cluster: &Cluster, sessions: &Hosts) -> Vec<StatusLine> {
     let nodes = cluster.nodes();
     let node = nodes.iter().find(|node| sessions.contains_key(&node.name)).or(nodes.first());
@@ -171,7 +170,7 @@ async fn pages_lines(cluster: &Cluster, sessions: &Hosts) -> Vec<StatusLine> {
     vec![StatusLine { host: node.name.clone(), subject: monitoring::address_at(cluster, node), well, detail }]
 }
 
-/// What makes a monitoring system speak up.
+/// Turns an unhealthy status into an error, so that a monitoring system alerts.
 pub fn verdict(found: &ClusterStatus) -> Result<(), JobError> {
     if found.well {
         return Ok(());

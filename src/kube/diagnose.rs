@@ -38,7 +38,7 @@ pub(super) async fn warnings(kubectl: &Kubectl) -> Result<BTreeMap<String, Strin
     let warning = |event: &Value| {
         let (kind, name) =
             (text(&event["involvedObject"]["kind"]).to_lowercase(), text(&event["involvedObject"]["name"]));
-        // A Deployment's pods are created, or refused, for its ReplicaSet.
+        // Events about creating a Deployment's pods belong to its ReplicaSet.
         let object = match name.rsplit_once('-').filter(|_| kind == "replicaset") {
             Some((deployment, _)) => format!("deployment/{deployment}"),
             None => format!("{kind}/{name}"),
@@ -49,7 +49,7 @@ pub(super) async fn warnings(kubectl: &Kubectl) -> Result<BTreeMap<String, Strin
 }
 
 impl Application {
-    /// Lines about the pods of these workloads that are not ready; with `all`, about the ready ones too.
+    /// Describes the pods of these workloads that are not ready. With `all`, also the ready ones.
     pub(super) async fn diagnose(&self, snapshot: &Snapshot, workloads: &[&Object], all: bool) -> Vec<String> {
         let (warnings, mut lines, mut shown) = (warnings(&self.kubectl).await.unwrap_or_default(), Vec::new(), 0);
         let event = |object: &str| {
@@ -108,13 +108,13 @@ impl Application {
         ended.ok().filter(|ended| ended.status == 0).map(|ended| self.quoted(&ended.stdout)).unwrap_or_default()
     }
 
-    /// The last lines of what a program printed, as an error quotes them.
+    /// Returns the last lines of a command's output, for quoting in an error.
     pub(super) fn quoted(&self, text: &str) -> Vec<String> {
         let lines = self.clean(text);
         lines[lines.len().saturating_sub(LOG_LINES)..].iter().map(|line| format!("  | {line}")).collect()
     }
 
-    /// Without the application's secrets, and without control characters.
+    /// Removes the application's secrets and control characters.
     pub(super) fn clean(&self, text: &str) -> Vec<String> {
         let text = self.secrets.redactor().clean(text);
         let lines = text.lines().filter(|line| !line.trim().is_empty() && !line.starts_with("kk-"));

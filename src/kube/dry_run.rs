@@ -16,7 +16,7 @@ use crate::install::release::{Release, rendered};
 use crate::ledger::{Failure, Ledger, Plan, Version};
 use crate::printable;
 
-/// A pod of a workload, without what refers to objects that do not exist yet.
+/// Returns a pod for a workload, without references to objects that do not exist yet.
 fn pod_of(object: &Value) -> Option<Value> {
     let workload = Object::deserialize(object).ok()?;
     let mut spec = Some(workload.pod_spec().clone()).filter(|spec| spec["containers"].is_array())?;
@@ -66,9 +66,9 @@ impl Application {
         self.validate(version, plan, ledger).await
     }
 
-    /// Needs the namespace, and changes nothing.
+    /// Runs the dry run. Requires the namespace to exist, and changes nothing.
     pub async fn validate(&mut self, version: &Version, plan: &Plan, ledger: &Ledger) -> Result<(), Failure> {
-        // Kubernetes creates it a moment after the namespace, and refuses pods until then.
+        // Kubernetes creates the default ServiceAccount shortly after the namespace, and refuses pods until then.
         let mut deadline = Deadline::after(Duration::from_secs(30));
         while self.kubectl.get::<Value>(&["serviceaccount", "default"]).await?.is_none() && deadline.wait().await {}
         let new: Vec<&String> =
@@ -85,7 +85,7 @@ impl Application {
                 json!({ "name": format!("{}-dry-run", object["metadata"]["name"].as_str().unwrap_or_default()) });
             object
         }));
-        // A field that a patch has misspelt is refused too. That costs a request for the API's schema.
+        // Strict validation also rejects a misspelled field in a patch, at the cost of fetching the API schema.
         let strict = version.record.application.parts().any(|(_, service)| !service.patch.is_empty());
         let mut reasons = self.submit(own, false, strict).await?;
         let of_charts = self.objects_of_charts().await?;

@@ -1,4 +1,4 @@
-//! The Helm releases of an application. Helm's records are read with kubectl, so that a missing release and a missing answer differ.
+//! The Helm releases of an application. Helm's records are read with kubectl, to distinguish a missing release from no response.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{Read, Write};
@@ -18,11 +18,11 @@ use crate::install::release::{Release, install_part, run_helm};
 use crate::ledger::{Failure, Ledger};
 use crate::printable;
 
-/// The largest record, uncompressed.
+/// Maximum uncompressed size of a record.
 const LARGEST_RECORD: u64 = 64 << 20;
-/// Revisions that stay for `helm history`, besides those that a rollback needs.
+/// Number of revisions kept for `helm history`, besides those that a rollback needs.
 const RECENT: usize = 10;
-/// Kinds that hold data, or open it. No removal or rollback deletes them.
+/// Kinds that contain data or give access to it. No removal or rollback deletes them.
 const KEPT_KINDS: [&str; 4] = ["PersistentVolumeClaim", "Secret", "Namespace", "CustomResourceDefinition"];
 
 /// Release → revision → status.
@@ -60,7 +60,7 @@ impl Record {
             .ok_or_else(|| Failure::new(format!("revision {revision} of the release {release} is missing or damaged")))
     }
 
-    /// The Secret has it as base64 of base64 of gzip of JSON.
+    /// Decodes a record from its Secret: base64 of base64 of gzip of JSON.
     pub fn decode(data: &str) -> Option<Self> {
         let (packed, mut json) = (BASE64.decode(BASE64.decode(data).ok()?).ok()?, Vec::new());
         GzDecoder::new(packed.as_slice()).take(LARGEST_RECORD).read_to_end(&mut json).ok()?;
@@ -96,7 +96,7 @@ impl Record {
         Ok(documents)
     }
 
-    /// Removes objects from the manifest, so that Helm leaves them alone. Returns their kinds and names.
+    /// Removes objects from the manifest, so that Helm ignores them. Returns their kinds and names.
     fn forget(&mut self, forgotten: impl Fn(&str, &str) -> bool) -> Result<Vec<(String, String)>, Failure> {
         let (gone, stay): (Vec<_>, Vec<_>) =
             self.documents()?.into_iter().partition(|(_, kind, name)| forgotten(kind, name));
@@ -120,7 +120,7 @@ async fn settle(kubectl: &Kubectl, release: &str) -> Result<Option<(u32, String)
     Ok(newest)
 }
 
-/// Takes objects out of a revision, and has Helm keep the Secrets among them in later upgrades too.
+/// Removes objects from a revision, and makes Helm keep the Secrets among them in later upgrades too.
 async fn forget(
     kubectl: &Kubectl,
     release: &str,
@@ -140,7 +140,7 @@ async fn forget(
 
 /// Runs a script that calls Helm, and returns the newest revision afterwards.
 async fn run(kubectl: &Kubectl, release: &str, script: &str, limit: Duration) -> Result<u32, Failure> {
-    // Helm's own limit applies to each hook, and to the wait.
+    // Helm's own timeout applies separately to each hook and to the wait.
     let ended = kubectl.machine.run(&Script::calling(script, 3 * limit + Duration::from_secs(60))).await?;
     if ended.status != 0 {
         let said = ended.complaint();
@@ -186,12 +186,12 @@ pub async fn roll_back(
     run(kubectl, release, &run_helm(&kubectl.tools, &kubectl.namespace, release, &command), limit).await
 }
 
-/// Returns false if it was not installed.
+/// Returns false if the release was not installed.
 pub async fn uninstall(kubectl: &Kubectl, release: &str) -> Result<bool, Failure> {
     let Some((revision, _)) = settle(kubectl, release).await?.filter(|(_, status)| status != "uninstalled") else {
         return Ok(false);
     };
-    // When it uninstalls, Helm looks for the `keep` policy in its record alone.
+    // On uninstall, Helm reads the `keep` policy only from its record.
     forget(kubectl, release, revision, |kind, _| KEPT_KINDS.contains(&kind)).await?;
     let command = format!("kk_helm uninstall {} --keep-history --wait --timeout 5m >/dev/null", quote(release));
     let script = run_helm(&kubectl.tools, &kubectl.namespace, release, &command);
@@ -210,7 +210,7 @@ pub async fn prune(kubectl: &Kubectl, ledger: &Ledger) -> Result<(), Failure> {
     if old.is_empty() { Ok(()) } else { kubectl.delete(&old.iter().map(String::as_str).collect::<Vec<_>>()).await }
 }
 
-/// Fails if a release that `kk` does not own has this name, and is of another chart.
+/// Fails if a release with this name exists that `kk` does not own and that comes from another chart.
 pub async fn refuse_foreign(kubectl: &Kubectl, revisions: &Revisions, release: &str) -> Result<(), Failure> {
     let Some((revision, _)) = revisions.get(release).and_then(BTreeMap::last_key_value) else { return Ok(()) };
     let record = Record::read(kubectl, release, *revision).await?;

@@ -13,7 +13,7 @@ use crate::ledger::{Failure, Ledger, Version};
 /// The label of these Jobs.
 pub const MIGRATION: &str = "kk.dev/migration";
 
-/// Also after its Job was deleted.
+/// Whether a pod belongs to a migration, even after its Job was deleted.
 pub fn is_migration_pod(pod: &Object) -> bool {
     pod.label(COMPONENT) == Some("migrate") && pod.label("job-name").is_some()
 }
@@ -38,7 +38,7 @@ impl Application {
         Some(job)
     }
 
-    /// Runs the Job that the ledger names. `adopt`: it exists already.
+    /// Runs the Job that the ledger names. `adopt`: the Job already exists.
     pub(super) async fn run_job(&self, version: &Arc<Version>, ledger: &Ledger, adopt: bool) -> Result<(), Failure> {
         let gone = || Failure::new("the Job no longer exists");
         let job = ledger.job.as_ref().ok_or_else(gone)?;
@@ -67,7 +67,7 @@ impl Application {
             };
             let failure = Failure::new(message).details(self.diagnose(&snapshot, &[found], true).await);
             if !has_failed(found) {
-                // A rollback may not follow, and the Job must not go on unobserved.
+                // There may be no rollback, and the Job must not keep running unobserved.
                 self.stop(ledger, None).await?;
             }
             return Err(failure);

@@ -1,4 +1,4 @@
-//! kubectl in one namespace, with errors that tell a refusal from a missing answer.
+//! kubectl in one namespace, with errors that distinguish a rejection from no response.
 
 use std::collections::BTreeMap;
 use std::io::{self, Write};
@@ -16,16 +16,16 @@ use crate::install::release::Tools;
 use crate::ledger::Failure;
 use crate::printable;
 
-/// How long one call may take.
+/// Timeout for one call.
 const CALL: Duration = Duration::from_secs(360);
-/// How long a change waits for an API server that has disappeared.
+/// How long a change waits for an unreachable API server.
 const PATIENCE: Duration = Duration::from_secs(90);
-/// How long pods may take to end, and other objects to be deleted.
+/// Timeout for pods to terminate and other objects to be deleted.
 pub(super) const SHUTDOWN: Duration = Duration::from_secs(300);
-/// The largest output of kubectl that is read.
+/// Maximum size of kubectl output that is read.
 const LARGEST: usize = 64 << 20;
 
-/// Statuses with which the API server says that a request had no effect.
+/// API server statuses that mean a request had no effect.
 const REFUSALS: [&str; 8] = [
     "(NotFound)",
     "(Forbidden)",
@@ -42,7 +42,7 @@ pub struct Kubectl {
     pub machine: Arc<dyn Machine>,
     pub tools: Tools,
     pub namespace: String,
-    /// How long a call that gets no answer is repeated.
+    /// How long a call that gets no response is retried.
     patience: Duration,
 }
 
@@ -72,17 +72,17 @@ impl From<MachineError> for Failure {
 }
 
 impl Kubectl {
-    /// One that gives up at the first missing answer.
+    /// Creates a client that does not retry.
     pub fn new(machine: Arc<dyn Machine>, tools: Tools, namespace: &str) -> Self {
         Self { machine, tools, namespace: namespace.to_owned(), patience: Duration::ZERO }
     }
 
-    /// From now on, waits for an API server that disappears.
+    /// Enables retries while the API server is unreachable.
     pub fn be_patient(&mut self) {
         self.patience = PATIENCE;
     }
 
-    /// The same, giving up at the first missing answer.
+    /// Returns a copy that does not retry.
     pub(super) fn impatient(&self) -> Self {
         Self { patience: Duration::ZERO, ..self.clone() }
     }
@@ -96,7 +96,7 @@ impl Kubectl {
         format!("{} --namespace {} {}", self.tools.kubectl(), quote(&self.namespace), quote_all(arguments))
     }
 
-    /// The same with a document on standard input, which is in no process list.
+    /// Like `command`, with a document on standard input, which keeps it out of the process list.
     pub(super) fn command_with<T: AsRef<str>>(&self, arguments: impl IntoIterator<Item = T>, input: &str) -> String {
         format!("printf %s {} | base64 -d | {}", BASE64.encode(input), self.command(arguments))
     }
@@ -136,7 +136,7 @@ impl Kubectl {
             .map_err(|_| Failure::unknown(format!("kubectl get {} printed invalid output", arguments.join(" "))))
     }
 
-    /// The objects of a list.
+    /// Lists objects.
     pub(super) async fn list<T: DeserializeOwned>(&self, arguments: &[&str]) -> Result<Vec<T>, Failure> {
         #[derive(serde::Deserialize)]
         struct List<T> {
@@ -145,7 +145,7 @@ impl Kubectl {
         Ok(self.get::<List<T>>(arguments).await?.map(|list| list.items).unwrap_or_default())
     }
 
-    /// The same for objects outside the namespace; `None` if the account may not see them.
+    /// Lists objects outside the namespace. `None` if the account lacks permission.
     pub(super) async fn list_if_allowed<T: DeserializeOwned>(
         &self,
         arguments: &[&str],
@@ -177,7 +177,7 @@ impl Kubectl {
 
     /// Deletes objects, given as `kind/name`, and waits until they are gone.
     ///
-    /// A controller may create an object of the same name at once. Before 1.36, `kubectl delete` can then wait for the new one, so
+    /// A controller may immediately recreate an object with the same name. Before 1.36, `kubectl delete` can then wait for the new one, so
     /// this compares UIDs itself.
     pub(super) async fn delete_and_wait(&self, objects: &[String], limit: Duration) -> Result<(), Failure> {
         let objects: Vec<&str> = objects.iter().map(String::as_str).collect();
@@ -217,7 +217,7 @@ impl Kubectl {
         table.lines().map(row).collect()
     }
 
-    /// For the failure of a command that cannot say why it failed: it is certain if the API server answers now.
+    /// For a command that cannot report why it failed: the failure stays certain only if the API server responds now.
     pub(super) async fn confirm(&self, failure: Failure) -> Failure {
         let certain = failure.certain && self.call(&["get", "--raw", "/version"]).await.is_ok();
         Failure { certain, ..failure }
@@ -228,7 +228,7 @@ pub(super) fn is_status(failure: &Failure, status: &str) -> bool {
     failure.certain && failure.message.contains(&format!("({status})"))
 }
 
-/// Paces a loop that waits for the cluster.
+/// Paces a polling loop.
 pub(super) struct Deadline {
     end: Instant,
     pause: Duration,
@@ -239,7 +239,7 @@ impl Deadline {
         Self { end: Instant::now() + limit, pause: Duration::from_millis(400) }
     }
 
-    /// Pauses, or returns false when the time is up.
+    /// Sleeps, or returns false if the deadline has passed.
     pub async fn wait(&mut self) -> bool {
         if Instant::now() >= self.end {
             return false;

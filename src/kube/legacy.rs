@@ -54,7 +54,7 @@ struct OldRevision {
     record: OldRecord,
 }
 
-/// What that release left in the namespace.
+/// The state that the older release left in the namespace.
 #[derive(Debug, Default)]
 struct Remains {
     history: BTreeMap<u32, OldRevision>,
@@ -112,7 +112,7 @@ fn old_revision(secret: &Value) -> Option<(u32, OldRevision)> {
     Some((metadata["labels"]["version"].as_str()?.parse().ok()?, OldRevision { status, made, record }))
 }
 
-/// That release recorded no digests. The revision tells two states of a release apart just as well.
+/// The older release recorded no digests. The revision distinguishes two states of a Helm release just as well.
 fn installed(revision: u32) -> Installed {
     Installed { digest: format!("revision-{revision}"), revision }
 }
@@ -175,7 +175,7 @@ impl Deriver<'_> {
         Ok(ledger)
     }
 
-    /// The revisions that rollbacks would have returned to, newest first, each with those of its charts.
+    /// Returns the revisions that rollbacks would have restored, newest first, each with the revisions of its charts.
     fn chain(&self, top: Option<(u32, BTreeMap<String, u32>)>) -> Vec<(u32, BTreeMap<String, u32>)> {
         let before = |(number, _): &(u32, _)| {
             let before =
@@ -226,7 +226,7 @@ impl Deriver<'_> {
         let (marks, forward) = (&change["metadata"]["annotations"], pending.way == "forward");
         let restored = marks["kk.dev/restored"].is_string();
         let started = if forward { marks["kk.dev/migrated"] == "yes" } else { pending.with_data && !restored };
-        // Its services were installed after its migration had finished.
+        // A version's services were installed after its migration had finished.
         let newest = history
             .last_key_value()
             .filter(|(number, _)| pending.record.before.as_ref().is_none_or(|before| **number > before.revision));
@@ -261,7 +261,7 @@ impl Deriver<'_> {
         }
     }
 
-    /// That release never rolled stores back, so they may be newer than every record. Their pods tell what runs.
+    /// The older release never rolled stores back, so they may be newer than every record. Their pods show what runs.
     fn add_stores(&self, ledger: &mut Ledger) {
         let version = ledger.versions().next().cloned();
         // After a removal, the newest Secret is the one that the stores last had.
@@ -305,7 +305,7 @@ impl Deriver<'_> {
             else {
                 continue;
             };
-            // If the volume cannot be read now, the record is believed. A restore verifies the file first.
+            // If the volume is unreadable now, trust the record. A restore verifies the file first.
             let taken = files
                 .get(&dump.store)
                 .map_or(Some(deployment.since.unwrap_or_default()), |files| files.get(id).copied());

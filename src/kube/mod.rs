@@ -1,7 +1,7 @@
-//! One application in its namespace. Carries out the single actions of a [`crate::ledger::Plan`] with kubectl and Helm, on a control
-//! plane or on this machine. It decides nothing about their order.
+//! One application in its namespace. Executes the individual actions of a [`crate::ledger::Plan`] with kubectl and Helm, on a control plane
+//! or on this machine. Does not decide their order.
 //!
-//! Every query has three results: yes, no, and no answer. No answer is a [`Failure`] that is not `certain`, and stops the run.
+//! Every query has three results: yes, no, and no response. No response is a [`Failure`] that is not `certain`, and stops the run.
 
 mod data;
 mod diagnose;
@@ -46,7 +46,7 @@ use crate::install::certs::Pair;
 use crate::install::release::Release;
 use crate::ledger::{Action, Failure, Goal, Ledger, Observed, Outcome, Plan, Role, Target, Version};
 
-/// What a deployment brings from its bundle.
+/// The inputs that a deployment takes from its bundle.
 #[derive(Default)]
 pub struct Delivery {
     pub releases: BTreeMap<String, Release>,
@@ -54,11 +54,11 @@ pub struct Delivery {
     pub objects: Vec<Value>,
     /// Secrets to create, as JSON.
     pub secrets: Vec<SecretString>,
-    /// The Secrets with settings that the cluster has once these are created.
+    /// All settings Secrets in the cluster, once `secrets` are created.
     pub values: Secrets,
-    /// The credentials that pods pull images with, as Docker stores them.
+    /// The image pull credentials, in Docker's format.
     pub pull: Option<SecretString>,
-    /// Whether pods need them, also where an earlier deployment stored them.
+    /// Whether pods need pull credentials, including ones stored by an earlier deployment.
     pub has_pull_secret: bool,
     /// For the addresses that are served over HTTPS.
     pub certificate: Option<Pair>,
@@ -79,7 +79,7 @@ pub struct Application {
     pub validated: bool,
     /// The backup that is restored, if it is outside the cluster.
     pub source: Option<ArchiveSource>,
-    /// Where a backup outside the cluster goes.
+    /// The destination of a backup outside the cluster.
     pub export: Option<Export>,
     pub exported: Option<Exported>,
     events: Events,
@@ -108,7 +108,7 @@ impl Application {
         let wanted = self.delivery.releases.get(release);
         let wanted = wanted.ok_or_else(|| Failure::new(format!("the bundle has no release {release}")))?;
         self.prepare_release(release, version, ledger, true).await?;
-        // Hooks of a chart expect that Helm waits. For its own objects kk waits itself, and says more when they fail.
+        // Chart hooks expect Helm to wait. For its own objects kk does the waiting, to report failures in more detail.
         let is_chart = release != self.name() && release != crate::install::application::stores(self.name());
         if is_chart {
             self.let_chart_pull(wanted).await?;
@@ -172,12 +172,12 @@ impl Application {
     }
 }
 
-/// How long services and stores may take to become ready.
+/// Returns the timeout for services and stores to become ready.
 fn start_limit(record: &VersionRecord) -> Duration {
     duration::or(&record.application.within, duration::START)
 }
 
-/// How long a migration, a backup or a restore may take.
+/// Returns the timeout for a migration, a backup or a restore.
 fn data_limit(version: Option<&Arc<Version>>) -> Duration {
     let migrate = version.and_then(|version| version.record.application.migrate.as_ref());
     migrate.map_or(duration::MIGRATION, |migrate| duration::or(&migrate.within, duration::MIGRATION))
@@ -189,7 +189,7 @@ fn changed(changed: bool) -> Outcome {
 
 fn random() -> u16 {
     let mut bytes = [0; 2];
-    // Without randomness, the time in an ID still tells attempts apart.
+    // Without randomness, the time in an ID still distinguishes attempts.
     let _ = SystemRandom::new().fill(&mut bytes);
     u16::from_be_bytes(bytes)
 }
@@ -232,7 +232,7 @@ impl Target for Application {
                 self.roll_back(release, to.revision, owner.map_or(version, |stores| &stores.version), ledger).await
             }
             Action::Uninstall(release) => {
-                // First, so that stopping the pods raises no alert.
+                // Remove the alerts first, so that stopping the pods fires none.
                 if release == self.name() {
                     self.publish(None, ledger).await;
                 }

@@ -1,6 +1,6 @@
-//! Gives the alerts and dashboards of an application to the monitoring that `kk` installed.
+//! Publishes an application's alerts and dashboards to the monitoring that `kk` installed.
 //!
-//! Its pods mount three ConfigMaps that belong to no release. Each application owns the keys that begin with its name and a dot.
+//! The monitoring pods mount three ConfigMaps that belong to no release. Each application owns the keys that begin with its name and a dot.
 
 use std::collections::BTreeMap;
 
@@ -48,7 +48,7 @@ fn has_files(record: &VersionRecord) -> bool {
     !(record.application.alerts.is_empty() && record.application.dashboards.is_empty())
 }
 
-/// The merge patch that gives an application exactly these keys; `None` if it has them.
+/// Returns the merge patch that gives an application exactly these keys, or `None` if nothing changes.
 fn changes(name: &str, data: &Value, files: &BTreeMap<String, String>) -> Option<Value> {
     let own = data.as_object().into_iter().flat_map(Map::keys).filter(|key| key.split('.').next() == Some(name));
     let gone = own.filter(|key| !files.contains_key(*key)).map(|key| (key.clone(), Value::Null));
@@ -57,7 +57,8 @@ fn changes(name: &str, data: &Value, files: &BTreeMap<String, String>) -> Option
 }
 
 impl Application {
-    /// Installs those of a version, or with `None` removes them. The services run either way, so a failure is a warning.
+    /// Installs a version's alerts and dashboards, or removes them if `record` is `None`. The services run either way, so a failure is a
+    /// warning.
     pub(super) async fn publish(&self, record: Option<&VersionRecord>, ledger: &Ledger) -> bool {
         if !record.is_some_and(has_files) && !ledger.versions().any(|version| has_files(&version.record)) {
             return false;
@@ -112,8 +113,8 @@ impl Application {
     }
 }
 
-/// Asks this cluster's Prometheus too, because it does not start with a rule that it cannot parse. Without an answer, the check of the
-/// export stands.
+/// Validates the rules with this cluster's Prometheus too, because it does not start with a rule that it cannot parse. If it does not
+/// respond, the check at export time suffices.
 async fn refuse_invalid(kubectl: &Kubectl, name: &str, record: &VersionRecord) -> Result<(), Failure> {
     let (known, kubectl) = (record.known(name), kubectl.impatient());
     for alert in &record.application.alerts {

@@ -31,7 +31,7 @@ pub struct Metadata {
     pub deletion_timestamp: Option<String>,
 }
 
-/// The items of an array; none for anything else.
+/// Returns the items of an array, or an empty slice for any other value.
 pub fn items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
@@ -151,7 +151,6 @@ impl Object {
     }
 }
 
-/// The objects of a namespace at one moment.
 #[derive(Clone, Debug, Default)]
 pub struct Snapshot(pub(super) Vec<Object>);
 

@@ -1,4 +1,4 @@
-//! What an operator looks at: the pods of an application, their logs, and its addresses.
+//! Operator views of an application: its pods, their logs, and its addresses.
 
 use std::io::{self, Write};
 use std::time::Duration;
@@ -15,7 +15,7 @@ use crate::ledger::{Failure, Ledger, Role};
 use crate::printable;
 use crate::redact::Redactor;
 
-/// A longer line of a log is cut, in bytes.
+/// Longer log lines are truncated. In bytes.
 const LONGEST_LINE: usize = 64 << 10;
 /// SSH servers allow ten sessions on a connection by default.
 pub const MOST_FOLLOWED: usize = 8;
@@ -39,18 +39,18 @@ pub struct PodStatus {
 /// Which lines of logs are read.
 #[derive(Clone, Debug, Default)]
 pub struct LogOptions {
-    /// For each container.
+    /// Number of lines per container.
     pub tail: u32,
     pub since: Option<Duration>,
-    /// Of the containers before their last restart.
+    /// Read the logs from before each container's last restart.
     pub previous: bool,
     pub follow: bool,
 }
 
-/// Takes one line of a log.
+/// Receives one log line.
 pub type LineSink = fn(&str);
 
-/// Passes on whole lines, without secrets.
+/// Forwards complete lines, with secrets redacted.
 struct Lines {
     line: Vec<u8>,
     redactor: Redactor,
@@ -89,7 +89,7 @@ impl Drop for Lines {
 }
 
 impl Snapshot {
-    /// The names of an application's workloads, with their roles. Those with a schedule cannot be restarted.
+    /// Returns the names and roles of an application's workloads. CronJobs cannot be restarted, and are included only with `scheduled`.
     pub fn services(&self, ledger: &Ledger, scheduled: bool) -> Vec<(&str, Role)> {
         let owned = self.owned(ledger).into_iter().filter(|(workload, _)| scheduled || workload.kind != "CronJob");
         owned.map(|(workload, role)| (workload.name(), role)).collect()
@@ -123,7 +123,7 @@ fn statuses(pod: &Object) -> impl Iterator<Item = &Value> {
     items(&pod.status["initContainerStatuses"]).iter().chain(items(&pod.status["containerStatuses"]))
 }
 
-/// What the pod's own status says about why it is not ready.
+/// Returns why the pod is not ready, according to its own status.
 fn own_reason(pod: &Object) -> Option<String> {
     let unscheduled =
         items(&pod.status["conditions"]).iter().find(|one| one["type"] == "PodScheduled" && one["status"] == "False");
@@ -159,7 +159,7 @@ impl Application {
         Ok(own.flat_map(addresses_of).collect())
     }
 
-    /// The pods of the services and stores, and a line for each workload that lacks some.
+    /// Returns the pods of the services and stores, plus an entry for each workload with missing pods.
     pub async fn pods(&self, snapshot: &Snapshot, ledger: &Ledger) -> Result<Vec<PodStatus>, Failure> {
         let (warnings, mut all) = (warnings(&self.kubectl).await?, Vec::new());
         let clean = |text: String| self.clean(&text).join(" ");
@@ -193,7 +193,7 @@ impl Application {
         Ok(all)
     }
 
-    /// Passes on the logs of these pods, each line after the name of its pod and container.
+    /// Streams the logs of these pods, each line prefixed with its pod and container.
     pub async fn logs(&self, pods: &[String], options: &LogOptions, sink: LineSink) -> Result<(), Failure> {
         let mut flags =
             ["--all-containers", "--prefix", "--ignore-errors", "--request-timeout=0"].map(str::to_owned).to_vec();

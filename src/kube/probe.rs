@@ -20,16 +20,16 @@ use crate::probe::{Check, ClusterProbe, IMAGE, Outcome, Outcomes, PORT, Request}
 
 const NAME: &str = "kk-probe";
 const NAMESPACE: &str = "kube-system";
-/// Tells the pods of this run from those of one that was killed.
+/// The label that distinguishes this run's pods from those of a killed run.
 const RUN: &str = "kk.dev/probe";
 /// How long pods may take to start.
 const START: Duration = Duration::from_secs(240);
-/// How long a pod's error may last. The kubelet tries again after ten seconds.
+/// How long a pod's error is tolerated. The kubelet retries after ten seconds.
 const RETRY: Duration = Duration::from_secs(25);
-/// A failing check takes half a minute, so a large cluster is not probed to its end.
+/// A failing check takes half a minute, so the probe stops after this many failures.
 const MOST_FAILURES: usize = 4;
 
-/// Probes the nodes that are not left out. What prevents the probe makes its outcome unknown.
+/// Probes all nodes that are not skipped. If the probe cannot run, its outcome is unknown.
 pub async fn run(
     probe: &ClusterProbe,
     hosts: &BTreeMap<String, Arc<dyn Machine>>,
@@ -43,7 +43,7 @@ pub async fn run(
     for machine in probe.control_planes.iter().filter(|_| !nodes.is_empty()).filter_map(|host| hosts.get(host)) {
         let kubectl = Kubectl::new(machine.clone(), Tools::on_control_plane(HelmHome::Platform), NAMESPACE);
         let result = on_cluster(&kubectl, probe, &nodes, &mut outcomes).await;
-        // The next probe replaces what is left.
+        // The next probe replaces any leftovers.
         let _ = kubectl
             .call(&["delete", "daemonset,service", NAME, "--ignore-not-found", "--cascade=foreground", "--timeout=20s"])
             .await;
@@ -112,7 +112,7 @@ async fn create(kubectl: &Kubectl, nodes: &[&str], run: &str) -> Result<IpAddr, 
         }],
     });
     let (metadata, labels) = (json!({ "name": NAME }), json!({ "app.kubernetes.io/name": NAME, RUN: run }));
-    // A policy of the site would refuse the DaemonSet's pods without an error to us.
+    // Otherwise a site policy could reject the DaemonSet's pods without returning an error to kk.
     let pod = json!({ "apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec });
     kubectl.run(&kubectl.command_with(["create", "--dry-run=server", "--filename", "-"], &pod.to_string())).await?;
     let set = json!({
@@ -143,7 +143,7 @@ struct RunningPod {
     addresses: Vec<IpAddr>,
 }
 
-/// The pods that run, in the order of the nodes. The other nodes get their outcome.
+/// Returns the running pods in node order, and records an outcome for the other nodes.
 async fn started(
     kubectl: &Kubectl,
     nodes: &[&str],
@@ -197,7 +197,7 @@ fn failed(check: Check, error: &str) -> Outcome {
     }
 }
 
-/// Why a pod does not run; `None` while it is only slow.
+/// Returns why a pod is not running, or `None` if it is only slow.
 fn problem(pod: &Object) -> Option<Outcome> {
     let unknown = |reason: &str| Some(Outcome::Unknown(reason.to_owned()));
     if items(&pod.status["conditions"]).iter().any(|one| one["reason"] == "Unschedulable") {
@@ -213,7 +213,7 @@ fn problem(pod: &Object) -> Option<Outcome> {
         ("ErrImagePull" | "ImagePullBackOff", error) => Some(failed(Check::Pull, &error)),
         ("CreateContainerError", error) => Some(failed(Check::Start, &error)),
         _ if ended["reason"] == "StartError" => Some(failed(Check::Start, &text(&ended["message"]))),
-        // It is dynamically linked, for another architecture, or of a release without the agent.
+        // The binary is dynamically linked, for another architecture, or from a release without the agent.
         _ if ended.is_object() => unknown("the bundle's kk does not run as a probe"),
         _ => None,
     }

@@ -125,14 +125,14 @@ impl Application {
         let change =
             by.record.application.settings.iter().find(|one| one.name == setting).and_then(|one| one.change.as_ref());
         let store = change.and_then(|change| store_pod(self.name(), &by.record, &known, &change.store));
-        // The site has left that store out.
+        // The site has disabled that store.
         let Some((change, store)) = change.zip(store) else { return Ok(()) };
         let value = |secret: &str| {
             let value = self.secrets.value(secret, setting).map(|value| quote(value.expose_secret()));
             value.ok_or_else(|| Failure::new(format!("the Secret {secret} no longer has the setting {setting}")))
         };
         let command = quote_all(change.run.iter().map(|word| known.plainly(word)));
-        // The values travel on standard input: arguments are in process lists and in the audit log.
+        // Pass the values on standard input, because arguments appear in process lists and in the audit log.
         let input = format!("KK_OLD={} KK_NEW={} {command} </dev/null >/dev/null\n", value(from)?, value(to)?);
         let exec = super::data::exec(&store.pod, &store.container, true, ["sh", "-s"].map(str::to_owned));
         let script = Script::calling(&self.kubectl.command_with(exec, &input), crate::application::duration::START);
@@ -144,7 +144,7 @@ impl Application {
         Err(self.kubectl.confirm(failure).await)
     }
 
-    /// The Secrets of the application's charts, as JSON that creates them again.
+    /// Returns the Secrets of the application's charts, as JSON that recreates them.
     pub async fn chart_secrets(&self, ledger: &Ledger) -> Result<Vec<SecretString>, Failure> {
         let secrets: Vec<Secret> =
             self.kubectl.list(&["secrets", "--selector", "app.kubernetes.io/managed-by=Helm"]).await?;

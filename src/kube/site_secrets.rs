@@ -20,7 +20,7 @@ fn pulls(pod_or_account: &Value) -> bool {
 }
 
 impl Application {
-    /// Stores those that the delivery has, and returns whether that changed anything.
+    /// Stores the delivery's site secrets, and returns whether anything changed.
     pub async fn store_site_secrets(&self) -> Result<bool, Failure> {
         let mut changed = false;
         if let Some(credentials) = &self.delivery.pull {
@@ -78,7 +78,8 @@ impl Application {
             .map(|()| true)
     }
 
-    /// A pod gets the credentials of its ServiceAccount when it is created. So the accounts of a chart get them first, and Helm adopts them.
+    /// A pod inherits its ServiceAccount's pull credentials at creation. So a chart's accounts get them first, and Helm adopts the
+    /// accounts.
     pub(super) async fn let_chart_pull(&self, release: &Release) -> Result<(), Failure> {
         if !self.delivery.has_pull_secret {
             return Ok(());
@@ -86,7 +87,7 @@ impl Application {
         let objects = self.rendered(release).await?;
         for account in objects.iter().filter(|object| object["kind"] == "ServiceAccount" && !pulls(object)) {
             let Some(name) = account["metadata"]["name"].as_str() else { continue };
-            // Helm replaces a hook, and a list that the chart sets.
+            // Helm replaces an account that is a hook, and any `imagePullSecrets` that the chart sets.
             if account["metadata"]["annotations"].get("helm.sh/hook").is_some()
                 || !items(&account["imagePullSecrets"]).is_empty()
             {

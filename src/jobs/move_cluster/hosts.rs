@@ -1,4 +1,4 @@
-//! Whether each address is the address of the host that the cluster file says: data must not come to another host's name.
+//! Checks that each address belongs to the host that the cluster file names, so that data never ends up under another host's name.
 
 use std::time::Duration;
 
@@ -15,7 +15,7 @@ use crate::site::Connected;
 
 const LIMIT: Duration = Duration::from_secs(60);
 
-/// Refuses hosts that are another one of the cluster, and hosts that have not got their new address yet.
+/// Fails if a host turns out to be another host of the cluster, or does not have its new address yet.
 pub async fn refuse_mistaken(cluster: &Cluster, connected: &Connected) -> Result<(), JobError> {
     let places: Vec<&'static CertificatePath> = concerns::certificates()
         .into_iter()
@@ -42,7 +42,7 @@ pub async fn refuse_mistaken(cluster: &Cluster, connected: &Connected) -> Result
         .hint("give each host its new address first, then write the same addresses into the cluster file"))
 }
 
-/// What is wrong with a host. `subjects`: of certificates that were made for it alone.
+/// Returns the problem with a host, if any. `subjects` come from certificates issued for that host alone.
 fn mistake<'a>(
     cluster: &Cluster,
     host: &Host,
@@ -50,7 +50,7 @@ fn mistake<'a>(
     subjects: impl Iterator<Item = &'a str>,
 ) -> Option<String> {
     let named: Vec<&str> = subjects.map(|subject| subject.strip_prefix("system:node:").unwrap_or(subject)).collect();
-    // Names are often given again at boot, by others. Only one that is another host's says something.
+    // Other software often resets hostnames at boot, so a name only matters if it belongs to another host of the cluster.
     let is_others = |name: &&str| *name != host.name && cluster.host(name).is_some();
     let other = match named.is_empty() {
         true => Some(facts.hostname.as_str()).filter(is_others),
@@ -82,7 +82,7 @@ mod tests {
             mistake(&cluster, node1, &facts, subjects.iter().copied()).unwrap_or_default()
         };
         assert_eq!(told("node1", "192.0.2.11", &["system:node:node1", "node1"]), "");
-        // Whoever names hosts at boot has named it as another one.
+        // The service that sets hostnames at boot gave this host another host's name.
         assert_eq!(told("node2", "192.0.2.11", &["node1"]), "");
         assert_eq!(told("vm-7", "192.0.2.11", &[]), "");
         let other = "node1: 192.0.2.11 is the address of the host node2";

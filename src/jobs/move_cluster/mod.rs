@@ -1,4 +1,4 @@
-//! `kk move`: a cluster whose hosts have got new addresses.
+//! `kk move`: reconfigures a cluster whose hosts have new addresses.
 
 mod hosts;
 mod releases;
@@ -28,13 +28,13 @@ use crate::site::summary::ClusterSummary;
 use crate::site::{Connected, NewKeys, Site, facts, leases, live, supplied_certificates};
 use crate::{files, say};
 
-/// How long a host may take to read the data of its etcd.
+/// Timeout for reading a host's etcd data.
 const LOOK: Duration = Duration::from_secs(300);
-/// For so long control planes are asked after they have started.
+/// How long control planes are polled after they start.
 const SETTLING: Duration = Duration::from_secs(300);
 
-/// Finds the hosts by their keys, makes the API answer at their new addresses, then brings all else to the cluster file, with what
-/// the site keeps of the last installation. Also returns the addons that still have the former addresses.
+/// Identifies the hosts by their keys, brings the API server up at the new addresses, then applies the rest of the cluster file using the
+/// site's record of the last installation. Also returns the addons that still use the old addresses.
 pub async fn run(driver: &Driver, cluster_file: &Path) -> Result<(ClusterSummary, Vec<&'static str>), Halt> {
     let mut cluster = files::cluster(cluster_file)?;
     files::refuse_unsupported(&cluster)?;
@@ -56,7 +56,7 @@ pub async fn run(driver: &Driver, cluster_file: &Path) -> Result<(ClusterSummary
     let first_at =
         |time: &str| first_plan(&cluster, &inventory, &connected, found.clone(), way.as_ref(), driver.new_keys(), time);
     let (first, draft) = (first_at(&stamp(OffsetDateTime::now_utc()))?, first_at("TIME")?);
-    // The second plan needs the API, so it can be shown and approved only once the first has made that answer.
+    // The second plan needs the API server, so it can only be shown and approved after the first plan has brought that up.
     let answers =
         way.is_none() && driver.is_reviewed() && live::look(&cluster, &connected, Duration::ZERO).await.is_some();
     let planned = if answers { Some(second_plan(&mut cluster.clone(), &inventory, &connected).await?) } else { None };
@@ -93,7 +93,7 @@ pub async fn run(driver: &Driver, cluster_file: &Path) -> Result<(ClusterSummary
     Ok((ClusterSummary::of(&cluster, &connected).await, addons.clone()))
 }
 
-/// What the hosts were made to hold last.
+/// Returns the inventory that was last installed on the hosts.
 fn installed(site: &Site) -> Result<Inventory, JobError> {
     site.installed()?.ok_or_else(|| {
         JobError::new(Kind::File, "the .kk directory has no record of what was installed")
@@ -101,7 +101,7 @@ fn installed(site: &Site) -> Result<Inventory, JobError> {
     })
 }
 
-/// What every member of etcd says, and where none finds the others, what it has.
+/// Queries every etcd member. If none can reach the others, also reads their data.
 async fn look(cluster: &Cluster, connected: &Connected) -> Result<BTreeMap<String, moved::SeenMember>, JobError> {
     let script = Script::calling(&moved::look_script(cluster), LOOK);
     let asked = cluster.etcd_hosts().into_iter().filter_map(|host| {
@@ -119,7 +119,7 @@ async fn look(cluster: &Cluster, connected: &Connected) -> Result<BTreeMap<Strin
     Ok(seen)
 }
 
-/// Until the API answers.
+/// Plans the steps up to a responding API server.
 fn first_plan(
     cluster: &Cluster,
     inventory: &Inventory,
@@ -136,7 +136,7 @@ fn first_plan(
     }
     let site = &connected.site;
     let materials = site.materials_with(cluster, site.renewed_keys(cluster, &Renew::default(), new)?)?;
-    // `kk delete cluster` knows directories of this name.
+    // `kk delete cluster` recognizes directories with this name.
     let aside = format!("before-restore-{time}");
     let plan = materials.with_inputs(cluster, inventory, &found, None, |inputs| plan::moved(inputs, way, &aside))?;
     plan.map_err(no_plan)
@@ -154,7 +154,7 @@ async fn look_again(connected: &mut Connected) -> Result<(), JobError> {
     Ok(())
 }
 
-/// What an installation would do with this cluster file, and without a bundle; and the addons that need one.
+/// Plans an installation of this cluster file without a bundle. Also returns the addons that need a bundle.
 async fn second_plan(
     cluster: &mut Cluster,
     inventory: &Inventory,

@@ -1,5 +1,5 @@
-//! Releases whose values have addresses of hosts, such as monitoring: made again from the chart and the values that are on the control
-//! plane, so that no bundle is needed.
+//! Releases whose values contain host addresses, such as monitoring. They are rebuilt from the chart and values stored on the control
+//! plane, so no bundle is needed.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -19,8 +19,8 @@ use crate::site::Connected;
 
 const LIMIT: Duration = Duration::from_secs(60);
 
-/// The releases with the values of the cluster file, and the names of those that need a bundle for that. `lead`: the control plane
-/// from which they were installed.
+/// Returns the releases with the cluster file's values, and the names of those that need a bundle. `lead` is the control plane from which
+/// they were installed.
 pub async fn of(
     cluster: &Cluster,
     connected: &Connected,
@@ -47,8 +47,7 @@ pub async fn of(
     Ok((releases, left))
 }
 
-/// The release as it was made, with these values in the place of those that the cluster file stood for. `None` where that cannot be
-/// told.
+/// Rebuilds the release, replacing the values derived from the cluster file with `values`. `None` if those cannot be identified.
 fn again(cluster: &Cluster, one: Implied, values: &SecretString, made_from: &str) -> Option<Release> {
     let named = cluster.spec.addons.iter().find(|addon| addon.name == one.name());
     let addon = named.cloned().unwrap_or_default();
@@ -90,13 +89,13 @@ fn namespace(one: Implied, addon: &Addon) -> String {
     named.or_else(usual).filter(|name| !name.is_empty()).unwrap_or_else(|| "default".into())
 }
 
-/// A line of [`release::made_from_script`]: a name, and the content as base64.
+/// Parses a line of [`release::made_from_script`]: a name, and the content as base64.
 fn file(line: &str) -> Option<(&str, String)> {
     let (name, content) = line.split_once(' ')?;
     Some((name, String::from_utf8(STANDARD.decode(content).ok()?).ok()?))
 }
 
-/// JSON is YAML, and kk writes its values so.
+/// kk writes its values as JSON, which is valid YAML.
 fn fields(text: &str) -> Option<Map<String, Value>> {
     serde_json::from_str(text).ok()
 }
@@ -125,7 +124,7 @@ mod tests {
         );
         let texts: Vec<&str> = release.values.iter().map(|text| text.expose_secret()).collect();
         assert_eq!(texts, ["{\"a\":1}", values.expose_secret(), "b: 2"]);
-        // Of another kk, or not there.
+        // Written by another kk version, or missing.
         for nothing in [made_from(&["{\"a\":1}"]), made_from(&[]), String::new(), "values-0.yaml\nx y z\n".into()] {
             assert!(again(&cluster, Implied::Monitoring, &values, &nothing).is_none());
         }

@@ -1,5 +1,5 @@
-//! Clusters that `kk` did not install, known by a kubeconfig. kubectl and Helm on this machine do what they do on control planes elsewhere,
-//! with the rights of the kubeconfig and of the user. The site's directory is beside it.
+//! Clusters that `kk` did not install, identified by a kubeconfig. kubectl and Helm run on this machine instead of a control plane, with
+//! the permissions of the kubeconfig and the user. The site directory is next to the kubeconfig.
 
 mod programs;
 
@@ -13,17 +13,17 @@ use crate::install::release::Tools;
 use crate::site::Site;
 pub use programs::ClientPrograms;
 
-/// Which cluster a command is about.
+/// The cluster that a command targets.
 #[derive(Clone, Debug)]
 pub enum WhichCluster {
-    /// One that `kk` installed, by its cluster file.
+    /// A cluster that `kk` installed, given by its cluster file.
     File(PathBuf),
-    /// Any other, by its kubeconfig.
+    /// Any other cluster, given by its kubeconfig.
     Kubeconfig(PathBuf),
 }
 
 impl WhichCluster {
-    /// The cluster, as far as its file tells.
+    /// Reads the cluster definition from its file.
     pub fn read(&self) -> Result<Cluster, JobError> {
         match self {
             Self::File(path) => files::cluster(path),
@@ -31,7 +31,7 @@ impl WhichCluster {
         }
     }
 
-    /// The file that names it.
+    /// Returns the path of the cluster file or kubeconfig.
     pub fn path(&self) -> &Path {
         match self {
             Self::File(path) | Self::Kubeconfig(path) => path,
@@ -56,7 +56,7 @@ fn of_kubeconfig(path: &Path) -> Result<Cluster, JobError> {
     Ok(Cluster::of_kubeconfig(name_of(&access.server), path))
 }
 
-/// The name of a cluster, by the address of its API server: the names in kubeconfigs are often the same.
+/// Derives a cluster name from the API server address, because names in kubeconfigs are often not unique.
 fn name_of(server: &str) -> String {
     let place = server.trim_start_matches("https://").to_ascii_lowercase();
     let letter = |letter: char| if letter.is_ascii_alphanumeric() || letter == '.' { letter } else { '-' };
@@ -64,7 +64,7 @@ fn name_of(server: &str) -> String {
     name.trim_matches(['-', '.']).to_owned()
 }
 
-/// What scripts on this machine reach the cluster with.
+/// Returns the tools with which local scripts access the cluster.
 pub fn tools(cluster: &Cluster, site: &Site, programs: &ClientPrograms) -> Result<Tools, JobError> {
     let folder = site.helm_folder()?;
     let text = |path: &Path| path.display().to_string();

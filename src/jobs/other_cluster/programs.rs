@@ -1,4 +1,4 @@
-//! kubectl and Helm on this machine. A bundle brings both; what it brought is kept in the site's directory, so that going back needs no bundle.
+//! kubectl and Helm on this machine. Both come in the bundle and are cached in the site directory, so a rollback needs no bundle.
 
 use std::io::Read;
 use std::path::{Path, PathBuf};
@@ -12,10 +12,10 @@ use crate::host::local::own_arch;
 use crate::jobs::plugin;
 use crate::site::Site;
 
-/// The largest program that is kept, in bytes.
+/// Maximum size of a cached binary, in bytes.
 const LARGEST: u64 = 512 << 20;
 
-/// Where both are.
+/// Paths of kubectl and Helm.
 #[derive(Clone, Debug)]
 pub struct ClientPrograms {
     pub kubectl: PathBuf,
@@ -23,27 +23,25 @@ pub struct ClientPrograms {
 }
 
 impl ClientPrograms {
-    /// kubectl as this machine has it, which fits its cluster; Helm as the newest bundle brought it, which fits the application.
-    ///
-    /// # Errors
-    /// One of them is nowhere.
+    /// Prefers this machine's kubectl, which matches its cluster, and the newest bundle's Helm, which matches the application. Fails if
+    /// either is missing.
     pub fn find(site: &Site) -> Result<Self, JobError> {
         let kept = site.programs();
         let brought = |name: &str| Some(kept.join(name)).filter(|path| plugin::is_program(path));
-        // OpenShift's own client is kubectl with further commands.
+        // `oc`, the OpenShift client, is kubectl with extra commands.
         let kubectl = on_path(&["kubectl", "oc"]).or_else(|| brought("kubectl")).ok_or_else(|| lacks("kubectl"))?;
         let helm = brought("helm").or_else(|| on_path(&["helm"])).ok_or_else(|| lacks("helm"))?;
         Ok(Self { kubectl, helm })
     }
 
-    /// For commands that only look.
+    /// Finds the binaries for read-only commands.
     pub fn to_look(site: &Site) -> Result<Self, JobError> {
         let kept = site.programs().join("kubectl");
         let kubectl = on_path(&["kubectl", "oc"]).or_else(|| Some(kept).filter(|path| plugin::is_program(path)));
         Ok(Self { kubectl: kubectl.ok_or_else(|| lacks("kubectl"))?, helm: PathBuf::new() })
     }
 
-    /// Keeps those of a bundle. A delta may leave out what was brought before.
+    /// Caches a bundle's kubectl and Helm. A delta may omit those that were delivered before.
     pub fn bring(site: &Site, bundle: &Bundle<Verified>) -> Result<(), JobError> {
         for name in ["kubectl", "helm"] {
             if let Some(component) = bundle.inventory().component(name, own_arch()) {
@@ -76,7 +74,7 @@ fn keep(site: &Site, bundle: &Bundle<Verified>, component: &Component) -> Result
     }
     let program = match program(bundle, component) {
         Ok(program) => program,
-        // A delta leaves it out, and this machine has another one.
+        // The delta omits the binary, and this machine has a different one.
         Err(_) if component.entry.absent => return Ok(()),
         Err(error) => return Err(error),
     };

@@ -1,4 +1,4 @@
-//! `kk receipt check`: whether a receipt is a site's, and which bundle it is about.
+//! `kk receipt check`: verifies that a site signed a receipt, and shows which bundle it covers.
 
 use std::path::PathBuf;
 
@@ -12,7 +12,7 @@ use crate::jobs::receipt::read;
 use crate::trust::Namespace;
 use crate::trust::receipt::{DeliveryState, JournalHead};
 
-/// What a receipt says, and who says it.
+/// The content and signer of a verified receipt.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct CheckedReceipt {
@@ -23,21 +23,21 @@ pub struct CheckedReceipt {
     pub result: DeliveryState,
     /// Fingerprint and name of the key that signed it.
     pub signer: String,
-    /// Name of the bundle, where it was exported from this machine.
+    /// Name of the bundle, if it was exported from this machine.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub bundle: Option<String>,
-    /// The application that it is about, by its name at the site.
+    /// The site's name for the application that the receipt covers.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub application: Option<String>,
     /// When it was signed, in seconds since 1970.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub signed: Option<u32>,
-    /// Where the site's journal ended then.
+    /// The head of the site's journal at signing time.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub journal: Option<JournalHead>,
 }
 
-/// Checks a receipt, given as text or as the file that holds it, against the keys in these files.
+/// Verifies a receipt, given as text or as a file path, against the keys in these files.
 pub fn run(given: &str, key_files: &[PathBuf]) -> Result<CheckedReceipt, JobError> {
     let trusted = key::trusted(key_files, Namespace::Receipt)?;
     let signed = read(given)?;

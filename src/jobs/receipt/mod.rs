@@ -1,4 +1,4 @@
-//! `kk receipt`: a site's signed word that it has a bundle.
+//! `kk receipt`: a site's signed confirmation that it has a bundle.
 
 pub mod check;
 
@@ -18,30 +18,29 @@ use crate::site::{ConnectOptions, Delivery, RECEIPT_KEY, Site};
 use crate::trust::SigningKey;
 use crate::trust::receipt::{self, JournalHead, NoteError, ReceiptError, SignedReceipt};
 
-/// What the command was asked to do.
 pub struct ReceiptOptions {
     pub cluster: WhichCluster,
-    /// The application that it is about; `None`: the newest delivery of the platform.
+    /// The application to confirm. `None` selects the newest platform delivery.
     pub application: Option<String>,
-    /// In place of the site's own key.
+    /// Overrides the site's own key.
     pub key: Option<PathBuf>,
     pub passphrase: Passphrase,
     pub connect: ConnectOptions,
 }
 
-/// A receipt, and what it is about.
+/// A receipt and the delivery that it covers.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct IssuedReceipt {
     pub site: String,
     #[serde(flatten)]
     pub delivery: Delivery,
-    /// Where the site's journal ends: `kk history --verify` finds this place.
+    /// The head of the site's journal, which `kk history --verify` can locate.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub journal: Option<JournalHead>,
-    /// The whole receipt in one run of letters, as in the QR code.
+    /// The whole receipt as one string, as in the QR code.
     pub receipt: String,
-    /// Public half of the key that signed it.
+    /// The public key of the signer.
     pub public_key: String,
     #[serde(skip)]
     pub signed: SignedReceipt,
@@ -102,7 +101,7 @@ fn issue(
     Ok(IssuedReceipt { site: cluster.name.clone(), delivery, journal, receipt, public_key, signed })
 }
 
-/// The bundle that the application's ledger names. If the cluster does not answer, the one that it named last.
+/// Uses the bundle in the application's ledger, or the last known one if the cluster does not respond.
 async fn of_application(
     options: &ReceiptOptions,
     site: &Site,
@@ -136,7 +135,7 @@ async fn of_application(
     })
 }
 
-/// The site's own key. Says what to do with it where it was made now.
+/// Returns the site's own key. If it was just generated, tells the user what to do with it.
 pub fn key(cluster: &Cluster, site: &Site, events: &Events) -> Result<SigningKey, JobError> {
     let (key, made) = site.receipt_key(&cluster.name)?;
     if made {
@@ -148,7 +147,7 @@ pub fn key(cluster: &Cluster, site: &Site, events: &Events) -> Result<SigningKey
     Ok(key)
 }
 
-/// A receipt in a file, or as it was typed.
+/// Parses a receipt given as a file path or as text.
 pub fn read(given: &str) -> Result<SignedReceipt, JobError> {
     let path = Path::new(given);
     let text = match given.contains('\n') || !path.exists() {

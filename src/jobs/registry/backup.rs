@@ -1,4 +1,4 @@
-//! `kk registry backup` and `kk registry restore`: images and settings, into a directory of the registry's host and back.
+//! `kk registry backup` and `kk registry restore`: copy images and settings to and from a directory on the registry host.
 
 use std::path::Path;
 
@@ -56,7 +56,7 @@ pub async fn run(
     Ok(())
 }
 
-/// The host that is named, or the first one.
+/// Returns the named registry host, or the first one.
 fn registry_host<'a>(cluster: &'a Cluster, name: Option<&str>) -> Result<&'a Host, JobError> {
     let hosts = address(cluster)?.hosts;
     let Some(first) = hosts.first() else {

@@ -1,4 +1,4 @@
-//! `kk registry check`: whether nodes get every image of the installed bundle whole. Changes nothing.
+//! `kk registry check`: verifies that nodes can pull every image of the installed bundle intact. Changes nothing.
 
 use std::path::PathBuf;
 
@@ -16,7 +16,6 @@ use crate::image::{ImagePush, RegistryClient};
 use crate::install::registry::{self, Instance, RegistryAddress};
 use crate::site::{ConnectOptions, Hosts, Site};
 
-/// What the command was asked to do.
 pub struct RegistryCheckOptions {
     pub cluster_file: PathBuf,
     /// Read every byte, and compare digests.
@@ -24,19 +23,19 @@ pub struct RegistryCheckOptions {
     pub connect: ConnectOptions,
 }
 
-/// Reads the file and the inventory that the hosts were installed from, and asks the registry.
+/// Reads the cluster file and the installed inventory, then queries the registry.
 pub async fn run(options: &RegistryCheckOptions) -> Result<RegistryFlaws, JobError> {
     let cluster = files::cluster(&options.cluster_file)?;
     let site = Site::of_cluster(&cluster)?;
     let inventory = installed(&cluster, &site)?;
-    // A host behind a jump host is asked through its session; where there is none, the registry itself may answer.
+    // A host behind a jump host is queried through its SSH session. Without a session, the registry may still respond directly.
     let (hosts, _) = site.reach(&cluster, &address(&cluster)?.hosts, &options.connect).await?;
     let (read, concurrency) = (options.read, options.connect.concurrency);
     let looking = FlawCheck { cluster: &cluster, site: &site, hosts: &hosts, inventory: &inventory, read, concurrency };
     looking.everywhere().await
 }
 
-/// The error of a command that has told what is wrong.
+/// Turns faulty images into the command's error, after the details have been printed.
 pub fn verdict(report: &RegistryFlaws, cluster_file: &std::path::Path) -> Result<(), JobError> {
     if report.faulty.is_empty() {
         return Ok(());
@@ -46,30 +45,30 @@ pub fn verdict(report: &RegistryFlaws, cluster_file: &std::path::Path) -> Result
         .hint(format!("kk registry repair -f {} -a BUNDLE pushes what is missing", cluster_file.display())))
 }
 
-/// What was found.
+/// The result of a registry check.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct RegistryFlaws {
-    /// As images name it.
+    /// The registry's name in image references.
     pub registry: String,
-    /// How many were looked at.
+    /// Number of images checked.
     pub images: usize,
-    /// Those that a node does not get whole, in the inventory's order.
+    /// Images that a node cannot pull intact, in inventory order.
     pub faulty: Vec<FaultyImage>,
 }
 
-/// An image with flaws.
+/// A missing or damaged image.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct FaultyImage {
-    /// The host of the cluster on which the registry has it so; `None` for a registry of the site's own.
+    /// The cluster host whose registry has the problem; `None` for an external registry.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub host: Option<String>,
     pub image: String,
     pub flaws: Vec<Flaw>,
 }
 
-/// Where the registry is, and whose: an error where the cluster file names none.
+/// Returns the registry's address and hosts. Fails if the cluster file names no registry.
 pub(super) fn address(cluster: &Cluster) -> Result<RegistryAddress<'_>, JobError> {
     RegistryAddress::of(cluster).ok_or_else(|| {
         JobError::new(Kind::File, format!("{} names no registry", cluster.path.display()))
@@ -85,7 +84,7 @@ pub(super) fn installed(cluster: &Cluster, site: &Site) -> Result<Inventory, Job
     })
 }
 
-/// How the registry is held against an inventory.
+/// Parameters for checking the registry against an inventory.
 pub(super) struct FlawCheck<'a> {
     pub cluster: &'a Cluster,
     pub site: &'a Site,
@@ -93,18 +92,18 @@ pub(super) struct FlawCheck<'a> {
     pub inventory: &'a Inventory,
     /// Read every byte.
     pub read: bool,
-    /// Images at once.
+    /// Number of images checked in parallel.
     pub concurrency: usize,
 }
 
 impl FlawCheck<'_> {
-    /// The registry on each of its hosts, as nodes reach it and with the account that they have.
+    /// Returns the registry instance on each host, with the address and credentials that nodes use.
     pub fn instances(&self) -> Result<Vec<Instance>, JobError> {
         let Self { cluster, site, .. } = self;
         Ok(registry::instances_for_nodes(cluster, &site.registry_accounts(cluster)?, &site.keys(cluster)?))
     }
 
-    /// What is wrong on any host.
+    /// Checks the instances on all hosts.
     pub async fn everywhere(&self) -> Result<RegistryFlaws, JobError> {
         let mut faulty = Vec::new();
         for instance in self.instances()? {
@@ -116,7 +115,7 @@ impl FlawCheck<'_> {
         Ok(RegistryFlaws { registry, images: self.inventory.images.len(), faulty })
     }
 
-    /// What is wrong on one host.
+    /// Checks one instance.
     pub async fn at(&self, instance: Instance) -> Result<Vec<FaultyImage>, TunnelFailure> {
         let mut wanted = Vec::new();
         for image in &self.inventory.images {

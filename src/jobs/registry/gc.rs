@@ -19,7 +19,7 @@ use crate::run::Command;
 use crate::site::{Connected, Site};
 use crate::{files, plan};
 
-/// How long the API may take to list workloads.
+/// Timeout for listing workloads.
 const PATIENCE: std::time::Duration = std::time::Duration::from_secs(120);
 
 /// Removes the images that are no longer needed, and frees their space.
@@ -46,7 +46,7 @@ pub async fn run(driver: &Driver, cluster_file: &Path) -> Result<(), Halt> {
     Ok(site.forget_brought(&in_use)?)
 }
 
-/// What one host's registry can do without.
+/// Finds the unneeded images in one host's registry.
 async fn look(mut instance: Instance, candidates: &Candidates, connected: &Connected) -> Result<Cleaning, JobError> {
     let (access, mut unneeded) = (instance.access.clone(), Vec::new());
     let failed = |error| network("cannot check the images of the registry", error);
@@ -58,11 +58,11 @@ async fn look(mut instance: Instance, candidates: &Candidates, connected: &Conne
         let held = client.held(repository).await.map_err(|error| failed(error.into()))?;
         unneeded.extend(unneeded::unneeded(repository, delivered, &held));
     }
-    // The way to it is opened again when the plan runs.
+    // The tunnel is reopened when the plan runs.
     Ok(Cleaning { instance: Instance { access, ..instance }, unneeded })
 }
 
-/// The images that the cluster's workloads name; none where no cluster stands.
+/// Returns the images that the cluster's workloads reference. Empty if no cluster is installed.
 async fn named(cluster: &Cluster, connected: &Connected) -> Result<Vec<String>, JobError> {
     let Connected { hosts, facts, .. } = connected;
     let is_node = |name: &str| facts.get(name).is_some_and(|facts| facts.joined && facts.admin_conf);
@@ -89,7 +89,7 @@ async fn named(cluster: &Cluster, connected: &Connected) -> Result<Vec<String>, 
     }
 }
 
-/// `None` where nothing is removed.
+/// Returns the confirmation prompt, or `None` if there is nothing to remove.
 fn question(cleanings: &[Cleaning]) -> Option<String> {
     let mut names: Vec<&str> =
         cleanings.iter().flat_map(|one| &one.unneeded).flat_map(|one| &one.names).map(String::as_str).collect();

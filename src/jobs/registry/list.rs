@@ -1,4 +1,4 @@
-//! `kk registry list`: all images of the registry, and who brought them.
+//! `kk registry list`: all images in the registry, with their origin.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -16,10 +16,9 @@ use crate::image::RegistryClient;
 use crate::install::registry;
 use crate::site::{ConnectOptions, Site};
 
-/// Repositories that are asked for their tags at once.
+/// Number of repositories whose tags are listed in parallel.
 const AT_ONCE: usize = 16;
 
-/// What the command was asked to do.
 pub struct RegistryListOptions {
     pub cluster_file: PathBuf,
     pub connect: ConnectOptions,
@@ -33,21 +32,21 @@ pub struct RegistryImage {
     pub from: ImageOrigin,
 }
 
-/// Who brought an image.
+/// Where an image came from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum ImageOrigin {
     /// The bundle that the site runs.
     Installed,
-    /// A bundle before it, which the site may go back to.
+    /// An earlier bundle, which the site may roll back to.
     Before,
-    /// An older bundle: kk registry gc removes it where nothing needs it.
+    /// An older bundle: kk registry gc removes the image if nothing needs it.
     Older,
-    /// Somebody else.
+    /// Not pushed by kk.
     Others,
 }
 
-/// Asks the first host that has the registry.
+/// Queries the first registry host.
 pub async fn run(options: &RegistryListOptions) -> Result<Vec<RegistryImage>, JobError> {
     let cluster = files::cluster(&options.cluster_file)?;
     let site = Site::of_cluster(&cluster)?;

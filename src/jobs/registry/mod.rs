@@ -1,5 +1,5 @@
-//! The private registry of a cluster: the verbs of `kk registry`, each in its file, and what other jobs do there: [`reach`] it,
-//! [`push`] images of a bundle, and [`tasks`] that need no bundle.
+//! The cluster's private registry: one file per `kk registry` subcommand, plus what other jobs use: [`reach`] to connect, [`push`] for a
+//! bundle's images, and [`tasks`] that need no bundle.
 
 pub mod backup;
 pub mod check;

@@ -26,17 +26,17 @@ use crate::quantity;
 use crate::run::{RegistryFunction, RegistryWork};
 use crate::site::Hosts;
 
-/// Questions to a registry at once.
+/// Number of parallel registry lookups.
 const SEARCHES_AT_ONCE: usize = 16;
 
-/// Images at once; their blobs are what runs in parallel.
+/// Number of images pushed together. The parallelism is in their blobs.
 const IMAGES_AT_ONCE: usize = 4;
 
-/// What helps where a registry takes no index of which a part is absent.
+/// Hint for a registry that rejects an incomplete index.
 pub const WHOLE: &str =
     "Name the image in the manifest as {name: IMAGE, arches: [all]}, or by its tag alone, and export again.";
 
-/// The function that the executor calls for a plan's work in the registry.
+/// Returns the executor's callback for a plan's registry tasks.
 pub fn function(bundle: Arc<Bundle<Verified>>, hosts: Hosts, concurrency: usize) -> RegistryFunction {
     Box::new(move |work, events| {
         let (bundle, hosts) = (bundle.clone(), hosts.clone());
@@ -45,7 +45,7 @@ pub fn function(bundle: Arc<Bundle<Verified>>, hosts: Hosts, concurrency: usize)
                 RegistryWork::Push(mut work) => {
                     let _relay = open_tunnel(&mut work.registry, work.runs_on.as_ref(), &hosts).await?;
                     let push = Push::new(&bundle, &work, concurrency, events).await?;
-                    // A Harbor that kk installed has its projects by now.
+                    // A Harbor that kk installed already has its projects.
                     if work.runs_on.is_none() {
                         push.make_projects(&work.registry).await?;
                     }
@@ -62,25 +62,24 @@ pub fn function(bundle: Arc<Bundle<Verified>>, hosts: Hosts, concurrency: usize)
     })
 }
 
-/// What came of a push.
 #[derive(Debug, Default)]
 pub struct PushSummary {
-    /// Of blobs.
+    /// Total size of the blobs.
     pub bytes: u64,
-    /// Images that the registry does not take, and why; all others are there.
+    /// Images that the registry rejected, and why. All others were pushed.
     pub refused: Vec<(String, RegistryError)>,
 }
 
-/// An image that is named by the digest of an index of which the bundle has only a part.
+/// An image pinned to the digest of an index that the bundle contains only in part.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct PartialImage {
     pub image: String,
-    /// What the index names and the bundle lacks: platforms, attestations.
+    /// Index entries missing from the bundle: platforms, attestations.
     pub lacking: Vec<String>,
 }
 
-/// Those of these images whose index names what the bundle lacks. A registry that checks indexes refuses them where they are
-/// asked for by its digest.
+/// Returns the images whose index references content missing from the bundle. A registry that validates indexes rejects them if they are
+/// pinned to the index digest.
 pub fn partial<'a>(
     bundle: &Bundle<Verified>,
     images: impl Iterator<Item = &'a Image>,
@@ -95,7 +94,7 @@ pub fn partial<'a>(
     Ok(partial)
 }
 
-/// Images of a bundle on their way to one registry, which has been logged in to.
+/// A push of a bundle's images to one registry, after login.
 pub struct Push<'a> {
     bundle: &'a Bundle<Verified>,
     wanted: Vec<ImagePush<'a>>,
@@ -122,19 +121,19 @@ impl<'a> Push<'a> {
         Ok(Self { bundle, wanted, pusher, events })
     }
 
-    /// Makes the projects that a Harbor must have for these images; other registries need none.
+    /// Creates the Harbor projects for these images. Other registries need none.
     pub async fn make_projects(&self, registry: &RegistryAccess) -> Result<(), TunnelFailure> {
         let Some(harbor) = HarborClient::find(registry).await? else { return Ok(()) };
         let projects = self.wanted.iter().filter_map(|one| Some(one.repository.split_once('/')?.0.to_owned()));
         Ok(harbor.make_projects(&projects.collect()).await?)
     }
 
-    /// Positions of the images that the registry lacks, in the work's order.
+    /// Returns the indices of the images that the registry lacks, in task order.
     pub async fn missing(&self) -> Result<Vec<usize>, TunnelFailure> {
         Ok(self.pusher.missing(&BundleImages(self.bundle), &self.wanted).await?)
     }
 
-    /// Pushes these. What the registry refuses for the sake of one image does not keep it from getting the others.
+    /// Pushes these images. One rejected image does not stop the others.
     pub async fn push(&self, missing: &[usize]) -> Result<PushSummary, TunnelFailure> {
         let wanted: Vec<&ImagePush<'_>> = missing.iter().filter_map(|position| self.wanted.get(*position)).collect();
         let images = wanted.iter().map(|wanted| wanted.image);
@@ -171,8 +170,7 @@ impl<'a> Push<'a> {
         Ok(sent)
     }
 
-    /// For an installation: an image that this registry can never take as it is keeps it from nothing else, and is told of;
-    /// every other refusal is an error.
+    /// During an installation, only warns about an image that this registry can never accept as it is. Any other rejection is an error.
     fn tell_refused(&self, refused: Vec<(String, RegistryError)>) -> Result<(), TunnelFailure> {
         for (image, error) in refused {
             match error {
@@ -187,9 +185,9 @@ impl<'a> Push<'a> {
     }
 }
 
-/// Of what a delta bundle leaves out and nobody here holds, that which the registry has not got either. Only blobs of
-/// images can be there, in a repository to which the plan pushes an image that needs them. A registry that does not
-/// answer has nothing, which is told.
+/// Of the blobs that a delta omits and that are not available locally, returns those that the registry lacks too. Only image blobs can be
+/// found there, in repositories to which the plan pushes an image that needs them. An unreachable registry is reported and treated as
+/// empty.
 pub async fn not_in_registry(
     plan: &Plan,
     bundle: &Bundle<Verified>,
@@ -201,7 +199,7 @@ pub async fn not_in_registry(
         Task::Operator(OperatorWork::PushImages(work)) => Some(work),
         _ => None,
     });
-    // Where there are several, each of them needs it.
+    // With several registries, each one needs the blob.
     let mut everywhere: Option<HashSet<Digest>> = None;
     for work in works {
         if lacking.is_empty() {
@@ -221,8 +219,8 @@ pub async fn not_in_registry(
     lacking
 }
 
-/// What each registry lacks of the images that a plan pushes to it, by the task. Asks only, once each: a registry that the plan
-/// is yet to install does not answer.
+/// Returns, by task, the images of a plan that the target registry lacks. Read-only and without retries, because a registry that the plan
+/// has yet to install does not respond.
 pub async fn lacking_images(
     plan: &Plan,
     bundle: &Bundle<Verified>,
@@ -240,7 +238,7 @@ pub async fn lacking_images(
     found
 }
 
-/// Positions of the images that a registry lacks.
+/// Returns the indices of the images that a registry lacks.
 async fn lacks(work: &PushImages, bundle: &Bundle<Verified>, hosts: &Hosts) -> Result<Vec<usize>, TunnelFailure> {
     let mut work = work.clone();
     work.registry.patience.attempts = 1;
@@ -267,7 +265,7 @@ async fn in_registry(
     Ok(pusher.find_blobs(&repositories(&wanted, &blobs)).await?)
 }
 
-/// The repositories that are to have each of these blobs, and so may have it already.
+/// Returns the target repositories of each blob, which may already contain it.
 fn repositories(wanted: &[ImagePush<'_>], blobs: &HashSet<Digest>) -> Vec<(Digest, Vec<String>)> {
     let mut repositories: BTreeMap<Digest, Vec<String>> = BTreeMap::new();
     for one in wanted {

@@ -1,4 +1,4 @@
-//! The way to a registry: through the session to the host of the cluster that it runs on; and whether it lets `kk` in.
+//! Connects to a registry through the SSH session to its host, and checks that `kk` can log in.
 
 use std::error::Error;
 
@@ -11,7 +11,7 @@ use crate::jobs::artifact::images::push;
 use crate::plan::{OperatorWork, Plan, Task};
 use crate::site::Hosts;
 
-/// What goes wrong on the way, or there.
+/// An error from the tunnel or the registry.
 pub type TunnelFailure = Box<dyn Error + Send + Sync>;
 
 /// Opens a tunnel to the registry on this host and port if a jump host is in between. It closes when the result is dropped.
@@ -27,8 +27,8 @@ pub async fn open_tunnel(
     Ok(relay)
 }
 
-/// Logs in to each registry that this plan pushes to and that is there already. One that `kk` installs has yet to come. `by_flags`: the registry
-/// is in no cluster file.
+/// Logs in to each existing registry that this plan pushes to, skipping one that `kk` has yet to install. `by_flags`: the registry comes
+/// from flags, not from a cluster file.
 pub async fn refuse_silent(plan: &Plan, by_flags: bool) -> Result<(), JobError> {
     for task in plan.stages.iter().flat_map(|stage| &stage.tasks) {
         if let Task::Operator(OperatorWork::PushImages(work)) = task

@@ -1,4 +1,4 @@
-//! `kk registry repair`: the registry gets back what it has lost, from the bundle.
+//! `kk registry repair`: restores missing and damaged images from the bundle.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -23,14 +23,13 @@ use crate::run::Command;
 use crate::site::Site;
 use crate::{files, say};
 
-/// What came of it.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct RegistryRepairOutcome {
     pub registry: String,
-    /// How many were looked at.
+    /// Number of images checked.
     pub images: usize,
-    /// Those that are whole again.
+    /// Images that are intact again.
     pub repaired: Vec<String>,
 }
 
@@ -48,7 +47,7 @@ pub async fn run(
     let (bundle, _) = open_bundle::bundle_for(&cluster, bundle, demand, Proof::WhileRead, events).await?;
     let connected = locked.connect(&cluster, Reach::Only(hosts), AllowedHosts::Own).await?;
     let site = &connected.site;
-    // What the hosts run counts, and not what another bundle would bring them.
+    // Repair to the installed inventory, even if the given bundle differs.
     let installed = site.installed()?;
     let inventory = installed.as_ref().unwrap_or_else(|| bundle.inventory());
     let looking = FlawCheck { cluster: &cluster, site, hosts: &connected.hosts, inventory, read, concurrency };
@@ -86,7 +85,7 @@ pub async fn run(
         .into())
 }
 
-/// What this instance gets back; `None` where it has lost nothing.
+/// Returns the images to restore on this instance, or `None` if it is intact.
 fn repair(cluster: &Cluster, found: &RegistryFlaws, instance: Instance) -> Option<Repair> {
     let faulty: Vec<&FaultyImage> = found.faulty.iter().filter(|one| one.host.as_deref() == instance.host()).collect();
     let of_kind = |kind: FlawKind| -> BTreeSet<Digest> {
@@ -96,7 +95,7 @@ fn repair(cluster: &Cluster, found: &RegistryFlaws, instance: Instance) -> Optio
     let Instance { access, runs_on } = instance;
     let mut images: Vec<PlacedImage> = Vec::new();
     for FaultyImage { image, .. } in &faulty {
-        // They have been looked for there, so they have names.
+        // The check already resolved their registry names, so this cannot fail.
         let places = registry::places(cluster, image).into_iter().flatten();
         images.extend(places.map(|place| PlacedImage { image: image.clone(), place }));
     }
@@ -106,7 +105,7 @@ fn repair(cluster: &Cluster, found: &RegistryFlaws, instance: Instance) -> Optio
     any.then(|| Repair { damaged, lost, images: PushImages { images, registry: access, runs_on, every_blob: true } })
 }
 
-/// Images that are not whole and that this bundle does not hold as they are to be.
+/// Fails if the bundle lacks the expected version of a faulty image.
 fn refuse_absent(found: &RegistryFlaws, wanted: &Inventory, bundle: &Inventory) -> Result<(), JobError> {
     let digest = |inventory: &Inventory, image: &str| inventory.image(image).map(|image| image.digest);
     let absent = found.faulty.iter().filter(|one| digest(wanted, &one.image) != digest(bundle, &one.image));

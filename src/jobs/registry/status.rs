@@ -1,4 +1,4 @@
-//! `kk registry status`: how the registry is on each of its hosts.
+//! `kk registry status`: the state of the registry on each of its hosts.
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -14,17 +14,15 @@ use crate::site::{ConnectOptions, Hosts, Site};
 
 const PATIENCE: Duration = Duration::from_secs(30);
 
-/// What the command was asked to do.
 pub struct RegistryStatusOptions {
     pub cluster_file: PathBuf,
     pub connect: ConnectOptions,
 }
 
-/// What was found.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct RegistryStatus {
-    /// As images name it.
+    /// The registry's name in image references.
     pub registry: String,
     /// Name of the bundle that the site runs.
     pub bundle: String,
@@ -35,21 +33,21 @@ pub struct RegistryStatus {
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct RegistryOnHost {
-    /// `None` for a registry of the site's own.
+    /// `None` for an external registry.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub host: Option<String>,
-    /// How many images of the bundle nodes get whole, and how many there are to be.
+    /// Number of the bundle's images that nodes can pull intact, out of `images`.
     pub whole: usize,
     pub images: usize,
-    /// Of the disk with its images, in bytes.
+    /// The disk that stores the images.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub disk: Option<Disk>,
-    /// Why it does not answer.
+    /// Why the registry does not respond.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub trouble: Option<String>,
 }
 
-/// Room on a disk, in bytes.
+/// Disk space in bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Disk {
     pub size: u64,
@@ -93,7 +91,7 @@ async fn disk(script: &str, host: &str, hosts: &Hosts) -> Option<Disk> {
     Some(Disk { size: numbers.next()?, free: numbers.next()? })
 }
 
-/// The error of a command that has told what is wrong.
+/// Turns an unhealthy status into the command's error, after the details have been printed.
 pub fn verdict(report: &RegistryStatus) -> Result<(), JobError> {
     let unwell = report.instances.iter().filter(|one| one.trouble.is_some() || one.whole < one.images).count();
     match unwell {

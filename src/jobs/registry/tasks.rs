@@ -11,7 +11,7 @@ use crate::plan::{ManageRegistry, RegistryTask};
 use crate::run::{RegistryFunction, RegistryWork};
 use crate::site::Hosts;
 
-/// For runs that have no bundle: they can push nothing.
+/// Returns the registry callback for runs without a bundle, which cannot push.
 pub fn function(hosts: Hosts) -> RegistryFunction {
     Box::new(move |work, _| {
         let hosts = hosts.clone();
@@ -25,14 +25,14 @@ pub fn function(hosts: Hosts) -> RegistryFunction {
     })
 }
 
-/// The error of a command that needs an answer of the registry.
+/// Builds the error for a failed registry request.
 pub fn network(what: &str, source: TunnelFailure) -> JobError {
     let mut error = JobError::new(Kind::Network, what).hint("kk registry status shows the state of the registry");
     error.source = Some(source);
     error
 }
 
-/// Does a task in a registry, and says how many things were changed.
+/// Runs a registry task and returns the number of changes.
 pub async fn manage(mut work: ManageRegistry, hosts: &Hosts) -> Result<usize, TunnelFailure> {
     let _relay = open_tunnel(&mut work.registry, work.runs_on.as_ref(), hosts).await?;
     let registry = &work.registry;
@@ -63,7 +63,7 @@ fn other_password(error: RegistryError) -> TunnelFailure {
     }
 }
 
-/// Harbor takes the password of the cluster file when it begins for the first time, and keeps its own from then on.
+/// Harbor reads the cluster file's password only on its first start, and uses its own copy afterwards.
 #[derive(Debug, thiserror::Error)]
 #[error(
     "the password of Harbor's administrator was changed: write the new one into spec.registry.auths of the cluster file"

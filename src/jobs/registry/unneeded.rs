@@ -1,5 +1,5 @@
-//! Which images of the registry nobody needs any more: those that an older delivery brought, and that neither the bundles in use nor
-//! the cluster's workloads name. What others have pushed is never among them.
+//! Finds unused registry images: those from an older delivery that neither the bundles in use nor the cluster's workloads reference. Never
+//! includes images that others pushed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,24 +11,24 @@ use crate::image::remove::UnneededImages;
 use crate::install::registry;
 use crate::oci::Reference;
 
-/// An image that was delivered, in one place of the registry.
+/// A delivered image at one location in the registry.
 #[derive(Clone, Debug)]
 pub struct DeliveredImage {
-    /// As bundles name it.
+    /// The image's name in bundles.
     pub name: String,
     pub tag: Option<String>,
-    /// The index or manifest, and the manifests that were carried.
+    /// Digests of the index or manifest, and of the manifests in the bundle.
     pub digest: Digest,
     pub manifests: Vec<Digest>,
     pub needed: bool,
 }
 
-/// Repository → what was delivered there; only repositories with something that nobody needs.
+/// Repository → images delivered to it. Only repositories with an unused image.
 pub type Candidates = BTreeMap<String, Vec<DeliveredImage>>;
 
-/// `brought`: each inventory, and whether its bundle is in use. `named`: images that workloads name.
+/// `brought`: each inventory, and whether its bundle is in use. `named`: images that workloads reference.
 pub fn candidates(cluster: &Cluster, brought: &[(&Inventory, bool)], named: &[String]) -> Candidates {
-    // What can have no place in the registry is not there.
+    // An image without a valid registry location cannot be in the registry.
     let places = |reference: &str| registry::places(cluster, reference).into_iter().flatten();
     let named: BTreeSet<(String, String)> = named
         .iter()
@@ -58,10 +58,10 @@ pub fn candidates(cluster: &Cluster, brought: &[(&Inventory, bool)], named: &[St
     candidates
 }
 
-/// What can go of one repository, which holds this now. `None`: nothing.
+/// Returns the removable images of a repository whose current tags are `held`, or `None` if there are none.
 pub fn unneeded(repository: &str, delivered: &[DeliveredImage], held: &[HeldTag]) -> Option<UnneededImages> {
     let is_needed = |tag: &str| delivered.iter().any(|one| one.needed && one.tag.as_deref() == Some(tag));
-    // The tag still leads to what was delivered, or to an index of the platforms that were carried.
+    // The tag still points to the delivered image, or to an index of the delivered platforms.
     let is_still = |one: &DeliveredImage, held: &HeldTag| {
         held.digest == one.digest
             || one.manifests == [held.digest]
@@ -122,10 +122,10 @@ mod tests {
         let all = [delivered("v1", "one", false), delivered("v2", "two", true)];
         let found = unneeded("x", &all, &[held("v1", "one"), held("v2", "two"), held("theirs", "other")]).unwrap();
         assert_eq!((found.names, found.manifests), (vec!["r/x:v1".into()], vec![digest("one"), digest("one/amd64")]));
-        // Somebody has pushed another image under the old tag, or given the old image a tag of his own.
+        // A user pushed another image under the old tag, or added a tag to the old image.
         assert_eq!(unneeded("x", &all[..1], &[held("v1", "mine")]).unwrap().names, Vec::<String>::new());
         assert_eq!(unneeded("x", &all[..1], &[held("v1", "one"), held("mine", "one")]), None);
-        // The same image, by another tag, is needed.
+        // The same image is needed under another tag.
         assert_eq!(
             unneeded("x", &[delivered("v1", "one", false), delivered("v2", "one", true)], &[held("v1", "one")]),
             None

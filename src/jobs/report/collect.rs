@@ -1,4 +1,4 @@
-//! What a report needs to know: asked of hosts, read from the site's directory. Changes nothing.
+//! Collects a report's data from the hosts and the site directory. Changes nothing.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -19,10 +19,10 @@ use crate::run::{history, who};
 use crate::site::{ConnectOptions, Delivery, Hosts, Site, leases};
 use crate::trust::receipt::DeliveryState;
 
-/// How long a control plane may take to list its nodes.
+/// Timeout for listing nodes on a control plane.
 const LIMIT: Duration = Duration::from_secs(60);
 
-/// Looks at the hosts that can be reached, and at what the site has recorded.
+/// Inspects the reachable hosts and reads the site's records.
 pub async fn collect(
     cluster: &Cluster,
     site: &Site,
@@ -30,7 +30,7 @@ pub async fn collect(
     probe: bool,
     events: &Events,
 ) -> Result<ReportSources, JobError> {
-    // What may fail permanently comes before the hosts are asked.
+    // Run the steps that can fail permanently before querying the hosts.
     let delivery = site.deliveries()?.into_iter().rev().find(|one| one.result != DeliveryState::Imported);
     let receipt = delivery.as_ref().map(|delivery| receipt(cluster, site, delivery)).transpose()?.flatten();
     let inventory = site.installed()?;
@@ -63,7 +63,7 @@ pub async fn collect(
     })
 }
 
-/// The receipt for this delivery, from a site that gives receipts: one that has none yet gets no key for it here.
+/// Returns the receipt for this delivery if the site has a receipt key. Never generates one.
 fn receipt(cluster: &Cluster, site: &Site, delivery: &Delivery) -> Result<Option<ReportedReceipt>, JobError> {
     let Some(key) = site.kept_receipt_key()? else { return Ok(None) };
     let signed = site.sign_receipt(&cluster.name, delivery, None, &key)?;
@@ -73,7 +73,7 @@ fn receipt(cluster: &Cluster, site: &Site, delivery: &Delivery) -> Result<Option
     }))
 }
 
-/// As the first control plane says that answers.
+/// Returns the node versions from the first control plane that responds.
 async fn nodes(cluster: &Cluster, sessions: &Hosts) -> BTreeMap<String, NodeVersions> {
     let script = Script::calling(&node_info::script(), LIMIT);
     for machine in cluster.control_planes().into_iter().filter_map(|host| sessions.get(&host.name)) {
@@ -86,7 +86,7 @@ async fn nodes(cluster: &Cluster, sessions: &Hosts) -> BTreeMap<String, NodeVers
     BTreeMap::new()
 }
 
-/// Takes secrets out of everything that hosts said: the report goes to others.
+/// Redacts secrets from all host output, because the report is shared.
 fn clean(
     redactor: &Redactor,
     status: &mut ClusterStatus,

@@ -1,4 +1,4 @@
-//! `kk report`: a page for acceptance on site, to be printed and signed. It runs probe pods, and changes nothing else.
+//! `kk report`: a printable acceptance report to sign on site. Runs probe pods, and changes nothing else.
 
 mod collect;
 pub mod model;
@@ -26,48 +26,46 @@ use crate::trust::{Namespace, SigningKey};
 use crate::{files, quantity};
 use model::AcceptanceReport;
 
-/// What the command was asked to do.
 pub struct ReportOptions {
     pub cluster_file: PathBuf,
     pub output: ReportOutput,
     pub language: Language,
-    /// Signs the page; the signature is written beside it.
+    /// Signs the page. The signature is written next to it.
     pub signing: Option<Signing>,
     pub connect: ConnectOptions,
 }
 
 /// Where the page is written.
 pub enum ReportOutput {
-    /// Named after the cluster and the time, in the present directory.
+    /// In the current directory, named after the cluster and the time.
     Named,
     File(PathBuf),
-    /// No page is wanted.
+    /// Write no page.
     None,
 }
 
-/// What came of it.
 pub struct ReportOutcome {
     pub report: AcceptanceReport,
-    /// The page, and its signature where there is one.
+    /// The page, and its signature if there is one.
     pub written: Vec<PathBuf>,
     status: ClusterStatus,
 }
 
 impl ReportOutcome {
-    /// The same as that of `kk status`.
+    /// Fails in the same cases as `kk status`.
     pub fn verdict(&self) -> Result<(), JobError> {
         status::verdict(&self.status)
     }
 }
 
-/// What a report of this cluster says now.
+/// Collects the current report for this cluster.
 pub async fn look(cluster: &Cluster, connect: &ConnectOptions, events: &Events) -> Result<AcceptanceReport, JobError> {
     let site = Site::of_cluster(cluster)?;
     let found = collect::collect(cluster, &site, connect, false, events).await?;
     Ok(model::report(cluster, &found))
 }
 
-/// Looks at the cluster and writes the page, whether all is well or not.
+/// Inspects the cluster and writes the page, even if checks fail.
 pub async fn run(options: &ReportOptions, events: &Events) -> Result<ReportOutcome, JobError> {
     let cluster = files::cluster(&options.cluster_file)?;
     let path = match &options.output {
@@ -107,7 +105,7 @@ fn name(cluster: &str) -> PathBuf {
     PathBuf::from(format!("report-{cluster}-{stamp}.html"))
 }
 
-/// Writes the page, and its signature to a file named like it with `.sig` at its end.
+/// Writes the page, and its signature to the same path plus `.sig`.
 fn write(path: &Path, page: &[u8], key: Option<&SigningKey>) -> Result<Vec<PathBuf>, JobError> {
     files::write_whole(path, page, FileAccess::Private)?;
     let Some(key) = key else { return Ok(vec![path.to_owned()]) };

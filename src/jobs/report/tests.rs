@@ -28,7 +28,7 @@ fn line(host: &str, subject: &str, well: bool, detail: &str) -> StatusLine {
     StatusLine { host: host.into(), subject: subject.into(), well, detail: detail.into() }
 }
 
-/// Hosts as they are in the sample, and what `kk status` says of them.
+/// Returns the output of `kk status` for the sample hosts.
 fn status(cluster: &Cluster) -> ClusterStatus {
     let hosts: Vec<&str> = cluster.spec.hosts.iter().map(|host| host.name.as_str()).collect();
     let of = |name: &'static str, hosts: &[&str], subject: &str, detail: &str| ConcernStatus {
@@ -132,18 +132,18 @@ fn found(cluster: &Cluster) -> ReportSources {
     }
 }
 
-/// A cluster on which all is well.
+/// The report of a healthy cluster.
 pub fn healthy() -> AcceptanceReport {
     let cluster = cluster();
     undated(report(&cluster, &found(&cluster)))
 }
 
-/// Whatever the release is.
+/// Makes the report independent of the kk version.
 fn undated(report: AcceptanceReport) -> AcceptanceReport {
     AcceptanceReport { kk: "0.1.0".into(), ..report }
 }
 
-/// What hosts and users may say to break the page. None of it is to stand there as it is.
+/// Input from hosts or users that could break the page. It must never appear unescaped.
 pub const HOSTILE: &str = "</td><script>alert('x')</script>\"&\u{202e}";
 
 pub fn hostile() -> AcceptanceReport {
@@ -244,7 +244,7 @@ fn ssh_keygen_accepts_the_signature_beside_the_page() {
     assert!(stock.status.success(), "{}", String::from_utf8_lossy(&stock.stderr));
 }
 
-/// Every tag is one of the template's and is closed in its place.
+/// Asserts that every tag comes from the template and is properly closed.
 pub fn check_markup(page: &str) {
     const KNOWN: &str = " html head meta title style body h1 h2 p br div pre table colgroup col thead tbody tr th td header span a main section ol ul li b code ";
     let mut open = Vec::new();

@@ -1,5 +1,5 @@
-//! The archive: a gzipped tar with one directory, readable by nobody but its owner. Its last files are a list of the others with their
-//! digests, which `sha256sum -c` checks, and the site's signature of that list.
+//! The archive: a gzipped tar with one directory, readable only by its owner. It ends with a checksum list for `sha256sum -c`, and the
+//! site's signature of that list.
 
 use std::fs::{self, File};
 use std::io::{self, Write};
@@ -20,12 +20,12 @@ use crate::redact::Redactor;
 use crate::trust::support;
 use crate::trust::{Namespace, SigningKey};
 
-/// So many files wait for the disk; whoever brings more waits too.
+/// Capacity of the write queue. Senders block while it is full.
 const WAITING: usize = 8;
 
-/// One file of it.
+/// A file in the archive.
 pub struct SupportFile {
-    /// Below the directory of the archive.
+    /// Relative to the archive's directory.
     path: String,
     text: String,
 }
@@ -43,7 +43,7 @@ pub fn name(cluster: &str) -> PathBuf {
     PathBuf::from(format!("support-{cluster}-{stamp}.tar.gz"))
 }
 
-/// An archive that is being written: files go into it as they come, so that no more than a few are in memory.
+/// An archive being written. Files are streamed into it, so only a few are in memory.
 pub struct SupportArchive {
     path: PathBuf,
     redactor: Arc<Redactor>,
@@ -51,7 +51,7 @@ pub struct SupportArchive {
     writer: JoinHandle<io::Result<Packed>>,
 }
 
-/// What was written.
+/// A summary of the finished archive.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Packed {
     pub files: usize,
@@ -59,7 +59,7 @@ pub struct Packed {
 }
 
 impl SupportArchive {
-    /// Begins beside the place where it is to be in the end. `key`: the site's, which signs it.
+    /// Starts writing a temporary file next to `path`. `key` is the site's key, which signs the archive.
     pub fn begin(path: &Path, cluster: &str, redactor: Redactor, key: Option<SigningKey>) -> Self {
         let (entries, waiting) = mpsc::channel(WAITING);
         let (target, folder) = (path.to_owned(), format!("support-{cluster}"));
@@ -67,18 +67,18 @@ impl SupportArchive {
         Self { path: path.to_owned(), redactor: Arc::new(redactor), entries, writer }
     }
 
-    /// Takes the secrets out of a text, on a thread for such work, and hands it to the writer.
+    /// Redacts a file on a blocking thread, and queues it for the writer.
     pub async fn add(&self, entry: SupportFile) {
         let redactor = self.redactor.clone();
         let clean =
             tokio::task::spawn_blocking(move || SupportFile { text: redactor.clean(&entry.text), path: entry.path });
         if let Ok(entry) = clean.await {
-            // A writer that has ended says why at the end.
+            // If the writer has stopped, `finish` reports why.
             let _ = self.entries.send(entry).await;
         }
     }
 
-    /// Puts the archive in its place, whole or not at all.
+    /// Moves the archive to its final path atomically.
     pub async fn finish(self) -> Result<Packed, JobError> {
         drop(self.entries);
         let written = self.writer.await.unwrap_or_else(|error| Err(io::Error::other(error)));
@@ -104,7 +104,7 @@ fn pack(
     })
 }
 
-/// Says how many files there were.
+/// Returns the number of files written.
 fn append_all(
     file: &File,
     folder: &str,

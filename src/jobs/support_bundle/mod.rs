@@ -1,4 +1,4 @@
-//! `kk support-bundle`: logs, states and configurations of all hosts in one archive, without secrets. Changes nothing.
+//! `kk support-bundle`: collects logs, state and configuration of all hosts into one archive, without secrets. Changes nothing.
 
 mod archive;
 
@@ -24,18 +24,16 @@ use crate::trust::SigningKey;
 use crate::trust::support::RECEIPTS;
 use archive::{Packed, SupportArchive, SupportFile};
 
-/// How many journals of the site are taken, the newest ones.
+/// Maximum number of site journals included. The newest are kept.
 const JOURNALS: usize = 30;
 
-/// What the command was asked to do.
 pub struct SupportBundleOptions {
     pub cluster_file: PathBuf,
-    /// Where the archive is to lie; by its name and the time in the present directory where nothing is said.
+    /// Path of the archive. Defaults to a timestamped name in the current directory.
     pub output: Option<PathBuf>,
     pub connect: ConnectOptions,
 }
 
-/// What came of it.
 #[derive(Debug)]
 pub struct SupportBundleOutcome {
     pub path: PathBuf,
@@ -45,7 +43,7 @@ pub struct SupportBundleOutcome {
     pub missing: Vec<String>,
 }
 
-/// Asks every host that can be reached; what cannot be had is named in the archive and does not end the command.
+/// Collects from every reachable host. Anything unavailable is noted in the archive and does not fail the command.
 pub async fn run(options: &SupportBundleOptions, events: &Events) -> Result<SupportBundleOutcome, JobError> {
     let cluster = files::cluster(&options.cluster_file)?;
     let path = options.output.clone().unwrap_or_else(|| archive::name(&cluster.name));
@@ -74,7 +72,7 @@ pub async fn run(options: &SupportBundleOptions, events: &Events) -> Result<Supp
     Ok(SupportBundleOutcome { path, files, bytes, missing })
 }
 
-/// The key of a site that has something to sign receipts for; it is made at its first use.
+/// Returns the site's receipt key, generating it on first use. `None` if the site has no delivery to sign for.
 fn signer(cluster: &Cluster, site: &Site, events: &Events) -> Result<Option<SigningKey>, JobError> {
     if site.deliveries()?.is_empty() && site.newest_of_applications()?.is_empty() {
         return site.kept_receipt_key();
@@ -82,13 +80,13 @@ fn signer(cluster: &Cluster, site: &Site, events: &Events) -> Result<Option<Sign
     receipt::key(cluster, site, events).map(Some)
 }
 
-/// What the site has, one receipt a line: `kk sites take` reads them.
+/// Returns the site's receipts, one per line, for `kk sites take`.
 fn receipts(cluster: &Cluster, site: &Site, key: &SigningKey) -> Result<String, JobError> {
     let receipts = site.all_receipts(&cluster.name, key)?;
     Ok(receipts.iter().map(|receipt| receipt.compact() + "\n").collect())
 }
 
-/// One host's pieces, one after the other: a host that is not well is not hurried, and does not hold the others for ever.
+/// Collects one host's files sequentially, so an unhealthy host is not overloaded. It cannot block the others indefinitely.
 async fn ask(cluster: &Cluster, host: &Host, sessions: &Hosts, archive: &SupportArchive) {
     let Some(machine) = sessions.get(&host.name) else { return };
     let end = Instant::now() + support::HOST_LIMIT;
@@ -105,7 +103,7 @@ async fn ask(cluster: &Cluster, host: &Host, sessions: &Hosts, archive: &Support
     }
 }
 
-/// What the operator's side knows: the file as kk understands it, how the cluster is, and what was run.
+/// Returns the operator-side files: the cluster file as kk parsed it, the cluster status, and the run history.
 fn site_entries(options: &SupportBundleOptions, site: &Site, status: &ClusterStatus) -> Vec<SupportFile> {
     let mut entries = vec![SupportFile::new("kk.txt", format!("kk {}\n", env!("CARGO_PKG_VERSION")))];
     let said =
@@ -127,7 +125,7 @@ fn site_entries(options: &SupportBundleOptions, site: &Site, status: &ClusterSta
     entries
 }
 
-/// All that this side knows and nobody else is to.
+/// Returns all secrets known on the operator's side, for redaction.
 pub(super) fn secrets(cluster: &Cluster, site: &Site) -> Vec<SecretString> {
     let hosts = cluster.spec.hosts.iter();
     let mut secrets: Vec<SecretString> = hosts
@@ -138,7 +136,7 @@ pub(super) fn secrets(cluster: &Cluster, site: &Site) -> Vec<SecretString> {
     let registry = &cluster.spec.registry;
     secrets.extend(registry.auths.values().filter_map(|auth| auth.password.clone()));
     secrets.extend(registry.pull.password.clone());
-    // A site where nothing was installed has no password of its own, and must not get one in passing.
+    // A site with nothing installed has no password yet, and must not get one as a side effect.
     if Site::of_cluster(cluster).is_ok()
         && let Ok(accounts) = site.registry_accounts(cluster)
     {

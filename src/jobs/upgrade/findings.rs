@@ -1,4 +1,4 @@
-//! What an upgrade must know before it begins.
+//! Facts that an upgrade gathers before it starts.
 
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
@@ -20,18 +20,16 @@ use crate::plan::expiry::{self, CertificateValidity};
 use crate::plan::upgrade::{self, IgnorableCheck, KubernetesRelease, RunningVersions, UpgradeObstacle, findings};
 use crate::site::{Connected, Hosts};
 
-/// How long a host may take to answer: two questions to an API server, twenty seconds each, and what goes before.
+/// Timeout for a host: two API server requests of 20 seconds each, plus the steps before them.
 const PATIENCE: Duration = Duration::from_secs(90);
 
-/// For so long etcd is asked again where a member is not well: a host that was just put back on the network needs a moment
-/// until the others speak to it.
+/// How long etcd is polled while a member is unhealthy. A host that just rejoined the network needs a moment to reach its peers.
 const SETTLING: Duration = Duration::from_secs(30);
 
-/// For so long nodes are asked again that are not ready: a kubelet that hears its API server again says so with its next heartbeat, ten
-/// seconds apart, and tries again with growing pauses while it does not.
+/// How long nodes that are not Ready are polled. A kubelet that reconnects to its API server reports with its next heartbeat (every ten
+/// seconds). Until then it retries with backoff.
 const HEARTBEATS: Duration = Duration::from_secs(60);
 
-/// What was found.
 pub(super) struct UpgradeFindings {
     facts: BTreeMap<String, UpgradeFacts>,
     pub running: RunningVersions,
@@ -41,7 +39,7 @@ pub(super) struct UpgradeFindings {
 }
 
 impl UpgradeFindings {
-    /// Asks all hosts and etcd, and looks at certificates.
+    /// Queries all hosts and etcd, and inspects certificates.
     pub async fn gather(installation: &Installation) -> Self {
         let cluster = &installation.cluster;
         let Connected { site, hosts, left_out, connect, events, .. } = &installation.connected;
@@ -72,7 +70,7 @@ impl UpgradeFindings {
     }
 }
 
-/// Looks again until nothing is amiss or the time is over, and tells once what is waited for.
+/// Polls until there are no problems or the timeout expires. Reports once what it is waiting for.
 async fn wait_until_well<T>(
     limit: Duration,
     what: &str,
@@ -94,14 +92,14 @@ async fn wait_until_well<T>(
     }
 }
 
-/// Members of etcd that are not well.
+/// Returns the unhealthy etcd members.
 async fn sick_members(cluster: &Cluster, hosts: &Hosts) -> Vec<String> {
     let members = etcd::look(cluster, hosts, &BTreeMap::new()).await.members;
     let sick = members.iter().filter(|member| !member.healthy);
     sick.map(|one| format!("{}: {}", one.host, one.trouble.as_deref().unwrap_or("not healthy"))).collect()
 }
 
-/// The releases of etcd that its members go through to the bundle's.
+/// Returns the etcd versions that the members step through to reach the bundle's.
 fn etcd_through(
     cluster: &Cluster,
     facts: &BTreeMap<String, Facts>,
@@ -115,7 +113,7 @@ fn etcd_through(
             None if facts.etcd_member || facts.kk_units.contains("etcd.service") => {
                 return Err(NoPath::Unknown { host: host.name.clone() });
             }
-            // It has yet to become one.
+            // The host is not a member yet.
             None => {}
         }
     }
@@ -123,12 +121,12 @@ fn etcd_through(
     carried.last().map_or(Ok(Vec::new()), |target| through(&running, target, &carried))
 }
 
-/// What each host says; one that says nothing is left out.
+/// Returns the facts of each host that responds.
 pub(super) async fn facts(cluster: &Cluster, hosts: &Hosts) -> BTreeMap<String, UpgradeFacts> {
     let nodes = cluster.nodes();
     let asked = nodes.iter().filter_map(|host| {
         let machine = hosts.get(&host.name)?;
-        // Every control plane lists the nodes: any of them may be the one that is down.
+        // Every control plane lists the nodes, because any of them may be down.
         let lead = cluster.has_role(&host.name, Role::ControlPlane);
         let script = upgrade_facts::script(cluster, host, lead);
         Some(async move {
@@ -137,7 +135,7 @@ pub(super) async fn facts(cluster: &Cluster, hosts: &Hosts) -> BTreeMap<String, 
         })
     });
     let mut found: BTreeMap<String, UpgradeFacts> = join_all(asked).await.into_iter().flatten().collect();
-    // What the first of them lists counts; the others would say the same once more.
+    // Keep only the first node list; the others are duplicates.
     let mut listed = false;
     for host in &nodes {
         if let Some(facts) = found.get_mut(&host.name) {
@@ -151,7 +149,7 @@ pub(super) async fn facts(cluster: &Cluster, hosts: &Hosts) -> BTreeMap<String, 
     found
 }
 
-/// The releases that run. A host that says none, such as one that is no node yet, is not among them.
+/// Returns the running versions. Omits hosts that report none, such as a host that is not a node yet.
 fn running(facts: &BTreeMap<String, UpgradeFacts>) -> RunningVersions {
     let of = |pick: &dyn Fn(&UpgradeFacts) -> Option<&String>| {
         let versions = facts.iter().filter_map(|(host, facts)| Some((host, pick(facts)?)));
@@ -161,7 +159,7 @@ fn running(facts: &BTreeMap<String, UpgradeFacts>) -> RunningVersions {
         api_servers: of(&|facts| facts.api_server.as_ref()),
         kubelets: of(&|facts| facts.kubelet.as_ref()),
     };
-    // What the API last heard of hosts that do not answer.
+    // For hosts that do not respond, use the last version known to the API server.
     for node in facts.values().flat_map(|facts| &facts.nodes) {
         let Some(release) = KubernetesRelease::parse(&node.kubelet) else { continue };
         running.kubelets.entry(node.name.clone()).or_insert(release);
@@ -169,7 +167,7 @@ fn running(facts: &BTreeMap<String, UpgradeFacts>) -> RunningVersions {
     running
 }
 
-/// The first control plane whose API server answers, to work on the cluster from.
+/// Returns the first control plane whose API server responds. The upgrade operates from there.
 pub(super) fn answering<'a>(
     cluster: &'a Cluster,
     found: &BTreeMap<String, HostFindings>,
@@ -181,7 +179,8 @@ pub(super) fn answering<'a>(
 }
 
 impl UpgradeFindings {
-    /// The way to the cluster file's release. Where that runs already, one hop to it, for all else that the bundle brings.
+    /// Returns the upgrade path to the cluster file's version. If that already runs, returns one hop to it, which applies the rest of the
+    /// bundle.
     pub fn hops(&self, cluster: &Cluster, inventory: &Inventory) -> Result<Vec<KubernetesRelease>, JobError> {
         let version = &cluster.spec.kubernetes.version;
         let target = KubernetesRelease::parse(version).ok_or_else(|| {
@@ -195,12 +194,12 @@ impl UpgradeFindings {
         Ok(if hops.is_empty() { vec![target] } else { hops })
     }
 
-    /// The releases of etcd that its members go through; none where there is no way, which [`Self::refuse`] refuses.
+    /// Returns the etcd versions that the members step through. Empty if there is no upgrade path, which [`Self::refuse`] rejects.
     pub fn etcd_through(&self) -> &[String] {
         self.etcd.as_deref().unwrap_or_default()
     }
 
-    /// Stops where something forbids the upgrade, but for the checks that the user has named in `--ignore`.
+    /// Fails if a check forbids the upgrade, unless the user named it in `--ignore`.
     pub fn refuse(
         &self,
         installation: &Installation,
@@ -213,7 +212,7 @@ impl UpgradeFindings {
         let (facts, sick_members, expired) = (&self.facts, &self.sick_members, &self.expired);
         let found =
             findings(&upgrade::ClusterToUpgrade { cluster, facts, target, sick_members, etcd, expired, left_out });
-        // Nodes that a run has left empty may be what a budget waits for, and to go on is what fixes it.
+        // A disruption budget may be waiting for nodes that an earlier run left drained. Resuming the upgrade fixes that.
         let goes_on = facts.values().flat_map(|facts| &facts.nodes).any(|node| node.cordoned && node.by_kk);
         let passed = |finding: &UpgradeObstacle| {
             finding.soft.is_some_and(|soft| ignore.contains(&soft) || (soft == IgnorableCheck::Budgets && goes_on))

@@ -15,24 +15,24 @@ use crate::run::{Command, SkipPolicy};
 
 /// The two plans of a hop.
 pub(super) struct HopPlans {
-    /// What disturbs nobody: the registry and all nodes get the images of the release.
+    /// The non-disruptive part: copies the release's images to the registry and all nodes.
     pub images: Plan,
-    /// The hop itself, once a snapshot of etcd is there.
+    /// The upgrade itself, which runs after an etcd snapshot.
     pub upgrade: Plan,
 }
 
-/// A hop that is under way.
+/// A hop in progress.
 pub(super) struct RunningHop<'a> {
-    /// As it is once it has come to the release.
+    /// The cluster definition at the target release.
     pub cluster: &'a Cluster,
     pub installation: &'a mut Installation,
     pub approval: &'a Approval<'a>,
-    /// Each worker that fails takes no pods until it is fixed, so there are no more of them than may be empty at a time.
+    /// Maximum number of failed workers. They stay cordoned until fixed, so the limit is the number that may be drained at a time.
     pub most: usize,
 }
 
 impl RunningHop<'_> {
-    /// Places the images, takes a snapshot, and upgrades.
+    /// Distributes the images, takes a snapshot, and upgrades.
     pub async fn run(self, images: ApprovedPlan<'_>, upgrade: ApprovedPlan<'_>) -> Result<(), JobError> {
         let (cluster, version) = (self.cluster, &self.cluster.spec.kubernetes.version);
         let policy = self.installation.connected.left_out.skip_policy(Some(self.most));
@@ -64,7 +64,7 @@ impl RunningHop<'_> {
         Ok(())
     }
 
-    /// Hosts that are left out take no pods until the hop is done.
+    /// Cordons the skipped hosts until the hop is done.
     async fn set_aside(&self, left_out: &BTreeSet<String>) -> Result<(), JobError> {
         let Some(lead) = self.cluster.control_planes().first().map(|host| host.name.as_str()) else { return Ok(()) };
         let plan = upgrade::set_aside(self.cluster, lead, left_out);
@@ -74,14 +74,15 @@ impl RunningHop<'_> {
         }
     }
 
-    /// Cordons or uncordons nodes, also those that were left out, and also after Ctrl-C.
+    /// Cordons or uncordons nodes, including skipped ones, even after Ctrl-C.
     async fn recover(&self, plan: &Plan, about: &str) -> Result<(), JobError> {
         let name = Command::Upgrade.about(format!("to {}: {about}", self.cluster.spec.kubernetes.version));
         let plan = self.approval.later(plan)?.named(name).skipping(SkipPolicy::default()).despite_stop();
         plan.execute(&self.installation.connected).await.map(drop)
     }
 
-    /// Uncordons the nodes that were drained in vain, preferably not through the failed host. False if no control plane answers.
+    /// Uncordons nodes that were drained but not upgraded, preferably not through the failed host. Returns false if no control plane
+    /// responds.
     async fn put_back(&self, facts: &BTreeMap<String, UpgradeFacts>) -> bool {
         let (cluster, found) = (self.cluster, self.installation.found());
         let Some(lead) = findings::answering(cluster, &found, facts) else { return false };
@@ -95,7 +96,7 @@ impl RunningHop<'_> {
         true
     }
 
-    /// Gives pods back to nodes that were emptied for nothing, and says which release each host runs now.
+    /// Uncordons nodes that were drained but not upgraded, and reports the version that each host now runs.
     async fn stopped(&self, error: JobError) -> JobError {
         let (cluster, hosts) = (self.cluster, &self.installation.connected.hosts);
         let mut facts = findings::facts(cluster, hosts).await;

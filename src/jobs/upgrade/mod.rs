@@ -1,4 +1,4 @@
-//! `kk upgrade`: a cluster goes from one release of Kubernetes to another, minor by minor.
+//! `kk upgrade`: upgrades a cluster's Kubernetes, one minor version at a time.
 
 mod findings;
 mod hop;
@@ -22,16 +22,15 @@ use crate::trust::receipt::DeliveryState;
 use findings::UpgradeFindings;
 use hop::{HopPlans, RunningHop};
 
-/// What the command was asked to do.
 pub struct UpgradeOptions {
     pub installation: installation::InstallationOptions,
-    /// Workers that are emptied at a time; with `--skip-failed-hosts` as many may fail.
+    /// Number of workers drained at a time. With `--skip-failed-hosts`, also the number that may fail.
     pub max_unavailable: usize,
-    /// How long emptying a node may take.
+    /// Timeout for draining a node.
     pub drain: Duration,
-    /// Delete pods too that nothing starts again elsewhere.
+    /// Also delete pods that no controller recreates.
     pub force: bool,
-    /// Checks to pass over.
+    /// Checks to skip.
     pub ignore: Vec<IgnorableCheck>,
 }
 
@@ -73,7 +72,7 @@ pub async fn run(driver: &Driver, options: &UpgradeOptions) -> Result<ClusterSum
     Ok(ClusterSummary::of(&installation.cluster, &installation.connected).await)
 }
 
-/// A kubelet that was left behind is never behind by more than the one hop: others follow when it has caught up.
+/// A skipped kubelet may lag by only one hop. Further hops must wait until it has caught up.
 fn refuse_further(
     left_out: &FailedHosts,
     reached: &KubernetesRelease,
@@ -86,14 +85,14 @@ fn refuse_further(
         .hint("repair them, or remove them with kk delete node; then run the same kk upgrade again"))
 }
 
-/// The cluster as it is once it has come to this release.
+/// Returns the cluster definition at this release.
 fn at(cluster: &Cluster, release: &KubernetesRelease) -> Cluster {
     let mut there = cluster.clone();
     there.spec.kubernetes.version = release.to_string();
     there
 }
 
-/// The plans of each hop. The first hop brings etcd through the releases `etcd_through` to the bundle's, and the others find it there.
+/// Plans each hop. Only the first upgrades etcd, through the versions in `etcd_through` to the bundle's.
 fn plans(
     options: &UpgradeOptions,
     releases: &[addons::Release],
@@ -105,7 +104,7 @@ fn plans(
     let materials = installation.connected.site.materials(&installation.cluster)?;
     let through = std::iter::once(etcd_through).chain(std::iter::repeat(&[] as &[String]));
     let plans = hops.iter().zip(through).map(|(hop, etcd_through)| {
-        // Addons of the bundle are made for the release that it brings.
+        // The bundle's addons are built for its final release.
         let is_last = hops.last() == Some(hop);
         let make = |inputs: &Inputs| {
             let hop = UpgradeHop {
@@ -133,7 +132,7 @@ fn plans(
     plans.collect()
 }
 
-/// What the first hop would change, and which ones follow: these depend on what it leaves.
+/// Shows what the first hop would change. Later hops depend on its result, so they are only listed.
 async fn would_change(
     installation: &Installation,
     hops: &[KubernetesRelease],

@@ -1,4 +1,4 @@
-//! `kk upgrade plan`: the releases between two, and a manifest that carries all of them. For the connected side.
+//! `kk upgrade plan`: the upgrade path between two releases, and a manifest with all of them. For the connected side.
 
 use serde::Serialize;
 
@@ -8,28 +8,27 @@ use crate::event::Events;
 use crate::jobs::create::manifest::{self, CreateManifestOptions};
 use crate::plan::upgrade::{self, KubernetesRelease, RunningVersions};
 
-/// What the command was asked to do.
 pub struct UpgradePathOptions {
     pub from: String,
     pub to: String,
     /// Releases to go through instead of the catalog's.
     pub via: Vec<String>,
-    /// The manifest that carries them; its releases of Kubernetes are those that are found.
+    /// Options for the manifest. Its Kubernetes releases are set to those of the path.
     pub manifest: CreateManifestOptions,
 }
 
-/// The way, and its manifest.
+/// The upgrade path and its manifest.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct UpgradePath {
     pub from: String,
-    /// Each release in turn; the last is the one that was asked for.
+    /// The releases in order; the last is the target.
     pub hops: Vec<String>,
     #[serde(skip)]
     pub manifest: String,
 }
 
-/// Finds the way and writes its manifest's text.
+/// Computes the upgrade path and renders its manifest.
 pub async fn run(options: &UpgradePathOptions, events: &Events) -> Result<UpgradePath, JobError> {
     let release = |text: &str| {
         KubernetesRelease::parse(text).ok_or_else(|| {

@@ -1,4 +1,4 @@
-//! What an upgrade tells a person: what it is about to do, and what each host runs.
+//! Messages of an upgrade: what it is about to do, and which version each host runs.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ use crate::install::upgrade_facts::UpgradeFacts;
 use crate::plan::upgrade::KubernetesRelease;
 use crate::say;
 
-/// What will be done, in full, before a yes.
+/// Returns the confirmation prompt, with a full description of the upgrade.
 pub(super) fn question(cluster: &Cluster, findings: &UpgradeFindings, hops: &[KubernetesRelease]) -> Question {
     let from = findings.running.api_servers.values().min().map_or_else(String::new, ToString::to_string);
     let way: Vec<&str> = [from.as_str()].into_iter().chain(hops.iter().map(KubernetesRelease::as_str)).collect();

@@ -1,4 +1,4 @@
-//! What the page needs to know: asked of the cluster, and read from files beside the cluster file.
+//! Collects the page's data from the cluster and from files next to the cluster file.
 
 use time::OffsetDateTime;
 
@@ -19,14 +19,14 @@ use crate::plan::SavedPlan;
 use crate::quantity;
 use crate::site::Site;
 
-/// Of so many files beside the cluster file it is looked whether they are plans.
+/// Maximum number of files next to the cluster file that are checked for saved plans.
 const MOST_FILES: usize = 1000;
 
-/// Looks at the cluster. What does not answer is left out of the page.
+/// Inspects the cluster. Anything that does not respond is omitted from the page.
 pub async fn look(options: &SitePageOptions, events: &Events) -> Result<SitePage, JobError> {
     let cluster = files::cluster(&options.cluster_file)?;
     let file = next::word(&options.cluster_file.to_string_lossy());
-    // An installation makes the keys of the cluster before anything else.
+    // An installation generates the cluster's keys before anything else.
     let Some(site) = Site::if_there(&cluster)?.filter(|site| site.kept_certificate("kubernetes-ca").1.is_ok()) else {
         let now = quantity::moment(OffsetDateTime::now_utc().unix_timestamp());
         return Ok(model::page_of_nothing(&cluster, now, &file));
@@ -50,7 +50,7 @@ pub async fn look(options: &SitePageOptions, events: &Events) -> Result<SitePage
     Ok(model::page(SiteView { file, report, pages, applications, alerts, waiting }))
 }
 
-/// Every node has the pages; one that answers is named.
+/// Every node serves the web pages, so this picks one that responds.
 fn pages(cluster: &Cluster, site: &Site, report: &AcceptanceReport) -> Option<ClusterPages> {
     let hosts = || report.hosts.iter().flat_map(|group| &group.hosts);
     let answers = |name: &str| hosts().any(|host| host.name == name && host.problem.is_none());
@@ -64,7 +64,7 @@ fn pages(cluster: &Cluster, site: &Site, report: &AcceptanceReport) -> Option<Cl
     })
 }
 
-/// Saved plans beside the cluster file that have no signature yet; none where the site asks for no approval.
+/// Returns the unsigned saved plans next to the cluster file. Empty if the site requires no approval.
 fn waiting(cluster: &Cluster) -> Vec<WaitingPlan> {
     if cluster.spec.approval.keys.is_empty() {
         return Vec::new();

@@ -1,4 +1,4 @@
-//! `kk ui`: a cluster as a page for people at the site, served to this machine's browser or written to a file. Changes nothing on hosts.
+//! `kk ui`: a cluster status page for site staff, served to a local browser or written to a file. Changes nothing on hosts.
 
 mod gather;
 mod manual;
@@ -30,7 +30,6 @@ use model::SitePage;
 pub use next::commands;
 pub use serve::serve;
 
-/// What the command was asked to do.
 #[derive(Clone)]
 pub struct SitePageOptions {
     pub cluster_file: PathBuf,
@@ -38,7 +37,7 @@ pub struct SitePageOptions {
     pub connect: ConnectOptions,
 }
 
-/// Looks at the cluster once.
+/// Inspects the cluster once.
 pub async fn look(options: &SitePageOptions, events: &Events) -> Result<SitePage, JobError> {
     status::checking(events, gather::look(options, events)).await
 }
@@ -53,7 +52,7 @@ pub async fn write(options: &SitePageOptions, path: PathBuf, events: &Events) ->
     Ok(path)
 }
 
-/// `refresh`: the browser reloads the page after so many seconds.
+/// `refresh` is the browser's reload interval in seconds.
 fn page(
     page: &SitePage,
     language: Language,

@@ -1,4 +1,4 @@
-//! What the page says, put together from what was seen. Pure.
+//! Builds the page from the collected data. Pure.
 
 use std::collections::BTreeMap;
 
@@ -11,19 +11,19 @@ use crate::jobs::app::list::AppRow;
 use crate::jobs::report::model::{AcceptanceReport, ReportedCertificate, RunLine};
 use crate::plan::expiry::CertificateValidity;
 
-/// So many runs and certificates are shown, and as many alerts.
+/// Maximum number of runs, of certificates and of alerts shown.
 const MOST: usize = 12;
 
-/// What was seen of a site.
+/// The data collected about a site.
 pub struct SiteView {
-    /// The cluster file, as a word of a command line.
+    /// The cluster file's path, quoted for the shell.
     pub file: String,
     pub report: AcceptanceReport,
     /// `None` without monitoring.
     pub pages: Option<ClusterPages>,
-    /// `None` where the cluster does not tell.
+    /// `None` if the cluster does not respond.
     pub applications: Option<Vec<AppRow>>,
-    /// `None` without monitoring, or where Alertmanager does not answer.
+    /// `None` without monitoring, or if Alertmanager does not respond.
     pub alerts: Option<Vec<FiringAlert>>,
     pub waiting: Vec<WaitingPlan>,
 }
@@ -35,48 +35,48 @@ pub struct SitePage {
     pub cluster: String,
     pub made: String,
     pub kk: String,
-    /// What was delivered last, such as `base, release 7`.
+    /// The last delivery, such as `base, release 7`.
     pub bundle: Option<String>,
     pub state: SiteState,
     /// The most urgent first.
     pub next: Vec<NextStep>,
     pub pages: Option<ClusterPages>,
     pub applications: Option<Vec<AppRow>>,
-    /// `None` where there are no pages, or Alertmanager does not answer.
+    /// `None` without web pages, or if Alertmanager does not respond.
     pub alerts: Option<Vec<FiringAlert>>,
     pub waiting: Vec<WaitingPlan>,
     pub hosts: Vec<HostRow>,
     pub disks: Vec<DiskRow>,
-    /// Those that end first.
+    /// The certificates that expire first.
     pub certificates: Vec<CertificateRow>,
     /// The newest first.
     pub runs: Vec<RunLine>,
 }
 
-/// The one thing that matters first.
+/// The overall state of a site.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum SiteState {
     /// No cluster was installed from here.
     Empty,
     Healthy,
-    /// Something needs somebody.
+    /// Something needs attention.
     Trouble,
 }
 
-/// Something that somebody at the site can do.
+/// A suggested action for site staff.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct NextStep {
-    /// Names its text: `next-disk`.
+    /// The ID of its message: `next-disk`.
     pub topic: String,
     /// Hosts, applications or files.
     pub about: Vec<String>,
-    /// The command that helps, as it is typed; empty where none does.
+    /// The command to run; empty if there is none.
     pub command: String,
 }
 
-/// The web pages of a cluster, at a node that answers.
+/// The cluster's web pages, on a node that responds.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ClusterPages {
@@ -89,7 +89,7 @@ pub struct ClusterPages {
     pub password: String,
 }
 
-/// An alert of Alertmanager that fires now.
+/// A firing Alertmanager alert.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct FiringAlert {
@@ -97,14 +97,14 @@ pub struct FiringAlert {
     pub severity: String,
     pub since: String,
     pub summary: String,
-    /// What helps; empty where the rule does not say.
+    /// The suggested action; empty if the rule has none.
     pub action: String,
-    /// Of kk's own rules; else the same as in English.
+    /// Translated for kk's own rules; otherwise the English text.
     pub summary_zh: String,
     pub action_zh: String,
 }
 
-/// A saved plan that nobody has signed yet.
+/// A saved plan that is not signed yet.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct WaitingPlan {
@@ -113,7 +113,7 @@ pub struct WaitingPlan {
     pub command: String,
 }
 
-/// One host, as a line.
+/// A row of the host table.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct HostRow {
@@ -122,13 +122,13 @@ pub struct HostRow {
     pub addresses: Vec<String>,
     pub system: Option<String>,
     pub kubelet: Option<String>,
-    /// `None` where it was not looked at.
+    /// `None` if the host was not inspected.
     pub well: Option<bool>,
-    /// What is wrong with it, or what its node says.
+    /// The host's problem, or its node status.
     pub detail: String,
 }
 
-/// Free room of a directory.
+/// Free disk space of a directory.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct DiskRow {
@@ -138,20 +138,19 @@ pub struct DiskRow {
     pub well: bool,
 }
 
-/// Certificates that end on the same day on the same hosts.
+/// Certificates that expire on the same day on the same hosts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct CertificateRow {
     pub names: Vec<String>,
-    /// Empty: on the machine on which kk runs.
+    /// Empty for certificates on the machine that runs kk.
     pub hosts: Vec<String>,
-    /// `2027-11-25`; `None` where it cannot be read.
+    /// `2027-11-25`; `None` if the certificate is unreadable.
     pub ends: Option<String>,
     pub days_left: Option<i64>,
     pub state: CertificateValidity,
 }
 
-/// Puts the page together.
 pub fn page(view: SiteView) -> SitePage {
     let (state, next) = next::steps(&view);
     let SiteView { file: _, report, pages, applications, alerts, waiting } = view;
@@ -183,7 +182,7 @@ pub fn page(view: SiteView) -> SitePage {
     }
 }
 
-/// The page of a cluster file from whose directory nothing was installed. `made` is the time, `file` as in [`SiteView`].
+/// Builds the page for a cluster file from whose directory nothing was installed. `made` is the time, `file` as in [`SiteView`].
 pub fn page_of_nothing(cluster: &Cluster, made: String, file: &str) -> SitePage {
     let host = |host: &crate::cluster::Host| HostRow {
         name: host.name.clone(),
@@ -212,7 +211,7 @@ pub fn page_of_nothing(cluster: &Cluster, made: String, file: &str) -> SitePage 
     }
 }
 
-/// Most certificates of a host are made at once, and end at once.
+/// Groups certificates, because most of a host's are issued together and expire together.
 fn certificates(all: Vec<ReportedCertificate>) -> Vec<CertificateRow> {
     let mut rows: Vec<CertificateRow> = Vec::new();
     for mut one in all {
@@ -236,7 +235,7 @@ fn certificates(all: Vec<ReportedCertificate>) -> Vec<CertificateRow> {
 }
 
 fn hosts(report: &AcceptanceReport) -> Vec<HostRow> {
-    // Later checks say more of a node than that it answers.
+    // Later checks say more about a node than that it is reachable.
     let mut said: BTreeMap<&str, (bool, &str)> = BTreeMap::new();
     for check in report.checks.iter().filter(|check| ["hosts", "nodes"].contains(&check.name)) {
         for line in &check.lines {
@@ -265,10 +264,10 @@ fn hosts(report: &AcceptanceReport) -> Vec<HostRow> {
     rows.collect()
 }
 
-/// A script for a control plane: its API server reaches every Alertmanager. The one on a lost node counts as ready for a while, so
-/// each is asked by itself.
+/// Returns a script for a control plane, whose API server reaches every Alertmanager. Each is queried separately, because one on a lost
+/// node stays Ready for a while.
 pub fn ask_for_alerts() -> String {
-    // The address of the pages has a directory for Alertmanager, which is then a part of all its paths.
+    // Alertmanager is served under a path prefix of the web pages, so all its paths include that prefix.
     let path = "proxy/alertmanager/api/v2/alerts?active=true&silenced=false&inhibited=false";
     format!(
         "for one in pods/alertmanager-0 pods/alertmanager-1 services/alertmanager; do\n{KUBECTL} get --request-timeout 5s --raw \
@@ -276,7 +275,7 @@ pub fn ask_for_alerts() -> String {
     )
 }
 
-/// Reads the answer of Alertmanager to `GET /api/v2/alerts` (its api/v2/openapi.yaml, `gettableAlerts`). `None` where it is none.
+/// Parses Alertmanager's response to `GET /api/v2/alerts` (`gettableAlerts` in its api/v2/openapi.yaml). `None` if it is invalid.
 pub fn alerts(answer: &str) -> Option<Vec<FiringAlert>> {
     #[derive(Deserialize)]
     #[serde(rename_all = "camelCase")]
@@ -304,7 +303,7 @@ pub fn alerts(answer: &str) -> Option<Vec<FiringAlert>> {
             let since = one.starts_at.split(['.', 'Z']).next().unwrap_or_default().replace('T', " ") + " UTC";
             FiringAlert { name, severity, since, summary, action, summary_zh, action_zh }
         })
-        // It fires always, so that its silence is noticed.
+        // Watchdog always fires, so that its absence is noticed.
         .filter(|alert| alert.name != "Watchdog")
         .collect();
     alerts.sort_by(|one, other| {

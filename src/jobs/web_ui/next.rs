@@ -1,4 +1,4 @@
-//! What somebody at the site can do, the most urgent first. Pure.
+//! Suggested actions for site staff, the most urgent first. Pure.
 
 use super::model::{NextStep, SiteState, SiteView};
 use crate::host::{is_simple, quote};
@@ -6,7 +6,7 @@ use crate::jobs::app::list::{AppRow, AppState};
 use crate::jobs::report::model::{AcceptanceReport, ConcernChecks};
 use crate::run::history::RunEnd;
 
-/// What helps where a check of `kk status` fails, the most urgent first. `FILE` is the cluster file.
+/// The remedy for each failing check of `kk status`, the most urgent first. `FILE` is the cluster file.
 const REMEDIES: [(&str, &str); 13] = [
     (HOSTS, "kk status -f FILE"),
     ("etcd", "kk etcd status -f FILE"),
@@ -23,27 +23,27 @@ const REMEDIES: [(&str, &str); 13] = [
     ("drift", "kk apply -f FILE --dry-run"),
 ];
 
-/// The check whether hosts answer.
+/// The host reachability check.
 const HOSTS: &str = "hosts";
 
-/// What to do where nothing was installed yet.
+/// The steps for a site with nothing installed yet.
 const FIRST: [(&str, &str); 3] = [
     ("precheck", "kk precheck -f FILE"),
     ("create", "kk create cluster -f FILE -a kubekey-artifact.tar.gz"),
     ("elsewhere", ""),
 ];
 
-/// Every command that a page can show, for a cluster file of this name.
+/// Returns every command that a page can show, with `FILE` for the cluster file.
 #[cfg(test)]
 pub fn commands() -> impl Iterator<Item = &'static str> {
     REMEDIES.iter().chain(&FIRST).map(|(_, command)| *command)
 }
 
-/// How the site is, and what helps.
+/// Returns the site's state and the suggested actions.
 pub fn steps(view: &SiteView) -> (SiteState, Vec<NextStep>) {
     let SiteView { file, report, applications, alerts, waiting, .. } = view;
     let answers = report.checks.iter().filter(|check| check.name == "control-plane");
-    // One that was adopted was not installed from here.
+    // An adopted cluster was not installed from here.
     let answers = answers.flat_map(|check| &check.lines).any(|line| line.passed);
     if report.runs.installed.is_none() && report.delivery.is_none() && !answers {
         return (SiteState::Empty, begin(report, file));
@@ -69,12 +69,12 @@ pub fn steps(view: &SiteView) -> (SiteState, Vec<NextStep>) {
     (state, steps)
 }
 
-/// What to do with a cluster file from whose directory nothing was installed.
+/// Returns the steps for a cluster file from whose directory nothing was installed.
 pub fn first_steps(file: &str) -> Vec<NextStep> {
     FIRST.iter().map(|(topic, command)| step(topic, &[], command.replace("FILE", file))).collect()
 }
 
-/// The same where an installation was begun.
+/// Like [`first_steps`], for a site where an installation was started.
 fn begin(report: &AcceptanceReport, file: &str) -> Vec<NextStep> {
     let failed =
         report.runs.runs.last().is_some_and(|run| run.command == "create cluster" && run.outcome != RunEnd::Done);
@@ -88,12 +88,12 @@ fn step(topic: &str, about: &[&String], command: String) -> NextStep {
     NextStep { topic: topic.into(), about: about.iter().map(|one| (*one).clone()).collect(), command }
 }
 
-/// A name as it is typed.
+/// Quotes a name for the shell if needed.
 pub fn word(text: &str) -> String {
     if is_simple(text) { text.to_owned() } else { quote(text) }
 }
 
-/// What else is wrong on a host that does not answer follows from that.
+/// Omits other failures of an unreachable host, because they are only consequences.
 fn of_checks(report: &AcceptanceReport, file: &str) -> Vec<NextStep> {
     let checks = || report.checks.iter().chain(&report.differences).filter(|check| check.failed > 0);
     let silent = checks().find(|check| check.name == HOSTS).map(failed_hosts).unwrap_or_default();

@@ -1,4 +1,4 @@
-//! The page for browsers on this machine. Others cannot reach it, and pages of other sites cannot read it.
+//! Serves the page to browsers on this machine. Other machines cannot reach it, and other websites cannot read it.
 
 use std::net::{Ipv4Addr, SocketAddr};
 use std::sync::Arc;
@@ -21,14 +21,14 @@ use crate::http_server::serve_http;
 use crate::printable;
 use crate::quantity::machine_zone;
 
-/// Connections at a time.
+/// Maximum number of concurrent connections.
 const CONNECTIONS: usize = 32;
-/// How old the page may be before the cluster is looked at again, whatever the number of browsers.
+/// How long the page is cached before the cluster is inspected again, regardless of the number of browsers.
 const FRESH: Duration = Duration::from_secs(30);
-/// After so many seconds browsers ask again.
+/// The browser's reload interval in seconds.
 const REFRESH: u64 = 60;
 
-/// Wants to know how the cluster is.
+/// A request for the current page.
 type Asked = oneshot::Sender<Result<Arc<SitePage>, String>>;
 
 const NOT_FOUND: &str = "no such page: see / and /en/docs/";
@@ -36,7 +36,7 @@ const NOT_FOUND: &str = "no such page: see / and /en/docs/";
 #[derive(Debug, PartialEq, Eq)]
 enum Route<'a> {
     Cluster(Language),
-    /// With its topic; the index has none.
+    /// A manual topic; empty for the index.
     Manual(Language, &'a str),
 }
 
@@ -47,7 +47,7 @@ struct PageServer {
     ask: mpsc::Sender<Asked>,
 }
 
-/// Serves the page until the process ends. `ready` gets the address.
+/// Serves the page until the process ends. Calls `ready` with the address.
 pub async fn serve(
     options: SitePageOptions,
     port: u16,
@@ -60,7 +60,7 @@ pub async fn serve(
     };
     let listener = TcpListener::bind(wanted).await.map_err(busy)?;
     let address = listener.local_addr().map_err(busy)?;
-    // Questions about unknown hosts are asked before the first browser comes.
+    // Prompt about unknown hosts before the first browser connects.
     let first = look(&options, events).await?;
     ready(address)?;
     let (ask, mut asked) = mpsc::channel(CONNECTIONS);
@@ -71,7 +71,7 @@ pub async fn serve(
     };
     tokio::spawn(serve_http(listener, CONNECTIONS, answer));
     let (mut seen, mut page) = (Instant::now(), Arc::new(first));
-    // One after the other, so that many browsers cost no more than one.
+    // Handle requests sequentially, so that many browsers cost no more than one.
     while let Some(answer) = asked.recv().await {
         let mut outcome = Ok(page.clone());
         if seen.elapsed() > FRESH {
@@ -83,7 +83,7 @@ pub async fn serve(
                 Err(error) => outcome = Err(error.to_string()),
             }
         }
-        // A browser may have gone away meanwhile.
+        // The browser may have disconnected.
         let _ = answer.send(outcome);
     }
     Ok(())
@@ -121,7 +121,7 @@ fn plain(status: StatusCode, text: &str) -> Response<Full<Bytes>> {
     response(status, format!("{}\n", printable::message(text)), "text/plain; charset=utf-8")
 }
 
-/// Which page a request is for. A name in `Host` that is not this machine's is that of a site whose page wants to read this one.
+/// Routes a request. A `Host` header that does not name this machine means that another website is trying to read the page.
 fn route<B>(request: &Request<B>, port: u16, own: Language) -> Result<Route<'_>, (StatusCode, &'static str)> {
     let host = request.headers().get(HOST).and_then(|host| host.to_str().ok()).unwrap_or_default();
     if ![format!("127.0.0.1:{port}"), format!("localhost:{port}")].iter().any(|one| one == host) {
@@ -169,7 +169,7 @@ mod tests {
         assert_eq!(asked("GET", "127.0.0.1:8099", "/").unwrap(), "Cluster(English)");
         assert_eq!(asked("GET", "localhost:8099", "/zh").unwrap(), "Cluster(Chinese)");
         assert_eq!(asked("GET", "localhost:8099", "/zh/docs/etcd").unwrap(), "Manual(Chinese, \"etcd\")");
-        // A name that somebody else's DNS leads to 127.0.0.1.
+        // DNS rebinding: a foreign name that resolves to 127.0.0.1.
         assert_eq!(asked("GET", "rebind.example.com:8099", "/"), Err(421));
         assert_eq!(asked("GET", "127.0.0.1", "/"), Err(421));
         assert_eq!(asked("POST", "127.0.0.1:8099", "/"), Err(405));

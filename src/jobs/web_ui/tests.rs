@@ -23,7 +23,7 @@ fn application(name: &str, state: AppState) -> AppRow {
     }
 }
 
-/// What always fires.
+/// Only the alert that always fires.
 const QUIET: &str = r#"[{"labels":{"alertname":"Watchdog","severity":"none"},"startsAt":"2026-12-01T00:00:00.000Z"}]"#;
 const FULL: &str = r#"[{"labels":{"alertname":"Watchdog","severity":"none"},"startsAt":"2026-12-01T00:00:00.000Z"},
     {"labels":{"alertname":"DiskFull","severity":"critical"},"annotations":{"summary":"<b>node1</b>","action":"On the host: df -h"},"startsAt":"2026-12-24T03:00:00.000Z"}]"#;
@@ -43,7 +43,7 @@ fn made(report: AcceptanceReport, applications: Vec<AppRow>, waiting: Vec<Waitin
     page(view(report, applications, waiting, QUIET))
 }
 
-/// A failing line of a check.
+/// Adds a failing line to a check.
 fn failing(report: &mut AcceptanceReport, check: &str, host: &str, detail: &str) {
     report.passed = false;
     let check = report.checks.iter_mut().find(|one| one.name == check).unwrap();
@@ -90,7 +90,7 @@ fn a_site_with_nothing_says_how_to_begin() {
     let again = "kk create cluster -f cluster.yaml -a kubekey-artifact.tar.gz";
     assert_eq!(steps(&page), [("precheck", "kk precheck -f cluster.yaml"), ("create", again), ("elsewhere", "")]);
 
-    // Nobody can look at hosts without a key, and a page is wanted all the same.
+    // Hosts cannot be inspected without a key, but the page must still render.
     let page = page_of_nothing(&cluster(), "2026-12-24 03:00:00 UTC".into(), "cluster.yaml");
     assert_eq!((page.state, page.hosts.len(), page.hosts[0].well), (SiteState::Empty, 5, None));
     for language in Language::ALL {

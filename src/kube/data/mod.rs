@@ -22,7 +22,7 @@ use crate::{printable, quantity};
 /// A short `migrate.within` does not limit a restore or a scheduled backup, whose data has grown since the vendor chose it.
 const LEAST_LIMIT: Duration = Duration::from_secs(6 * 3600);
 
-/// Opens a backup file. It blocks.
+/// Opens a backup file. Blocking.
 pub type Opener = Arc<dyn Fn() -> io::Result<Box<dyn Read + Send>> + Send + Sync>;
 
 /// A backup outside the cluster.
@@ -30,7 +30,7 @@ pub type Opener = Arc<dyn Fn() -> io::Result<Box<dyn Read + Send>> + Send + Sync
 pub struct ArchiveSource {
     pub open: Opener,
     pub keys: Arc<Vec<Identity>>,
-    /// Of its parts, once all of it has been read.
+    /// Sizes of the parts, known once the whole archive has been read.
     pub sizes: Option<Vec<u64>>,
 }
 
@@ -41,7 +41,7 @@ impl ArchiveSource {
         opened.await.map_err(|error| ArchiveError::Io(error.into()))?
     }
 
-    /// Reads all of it, once.
+    /// Reads the whole archive, at most once.
     pub async fn verify(&mut self) -> Result<(), ArchiveError> {
         if self.sizes.is_none() {
             let (header, reader) = self.reader().await?;
@@ -54,7 +54,7 @@ impl ArchiveSource {
 
 /// A backup that is to be written outside the cluster.
 pub struct Export {
-    /// It blocks.
+    /// Blocking.
     pub create: Box<dyn FnOnce() -> io::Result<Box<dyn Upload>> + Send + Sync>,
     pub recipient: Recipient,
     pub header: Header,
@@ -79,7 +79,7 @@ fn file_name(id: &str, part: &BackupPart) -> String {
     }
 }
 
-/// The function of `pod.sh` that produces a part, and the one that consumes it.
+/// Returns the `pod.sh` functions that produce and consume a part.
 fn commands(part: &BackupPart) -> (Vec<String>, Vec<String>) {
     let call =
         |function: &str, command: &[String]| [function.to_owned()].into_iter().chain(command.iter().cloned()).collect();
@@ -146,7 +146,7 @@ impl Application {
             .hint(format!("kk app backups {name} lists the backups, and deletes one with --delete ID")))
     }
 
-    /// KiB that a backup needs at least. A dump is assumed to be a quarter of the database's files, or more.
+    /// Returns the minimum size of a backup in KiB. A dump is assumed to be at least a quarter of the size of the database's files.
     async fn estimate(&self, part: &BackupPart, data: &Shell, ledger: &Ledger) -> Result<u64, Failure> {
         let (path, divisor) = match part {
             BackupPart::Files { .. } => (Some("/kk-volume"), 1),

@@ -51,13 +51,13 @@ impl Shell {
         self.script(kubectl, &quote_all(command), input)
     }
 
-    /// The same for a command whose output must arrive completely.
+    /// Like `command`, for a command whose output must arrive completely.
     pub fn download(&self, kubectl: &Kubectl, command: Vec<String>) -> String {
         let exec = self.script(kubectl, &format!("{}; kk_linger", quote_all(command)), true);
         format!("{}kk_download {exec}", include_str!("download.sh"))
     }
 
-    /// The same for a pipeline to another shell. Within one pod, the data does not pass through the API server.
+    /// Like `command`, for a pipeline to another shell. Within one pod, the data does not pass through the API server.
     pub fn pipe(&self, kubectl: &Kubectl, sender: Vec<String>, other: &Self, receiver: Vec<String>) -> String {
         match self == other {
             true => self.script(kubectl, &format!("{} | {}", quote_all(sender), quote_all(receiver)), false),
@@ -100,13 +100,13 @@ impl Report {
         self.has_sent(size) && self.has_received(size)
     }
 
-    /// Of the command that failed. A sender also fails when its receiver does.
+    /// Returns the exit code of the failed command. A sender also fails when its receiver does.
     pub fn exit_code(&self) -> Option<u64> {
         ["receiver", "sender"].iter().filter_map(|end| self.number(end)).find(|code| *code != 0)
     }
 }
 
-/// A pod that mounts claims and sleeps. It has the identity of the workload `like`, so that it may do what that does.
+/// Returns a pod that mounts claims and sleeps. It runs with the identity of the workload `like`, to have the same permissions.
 fn helper_pod(name: &str, like: &Object, image: Option<&str>, claims: &[(&str, &str)], node: Option<&str>) -> Value {
     let template = like.pod_spec();
     let own = &template["containers"][0];
@@ -125,7 +125,7 @@ fn helper_pod(name: &str, like: &Object, image: Option<&str>, claims: &[(&str, &
         "containers": [{
             "name": "shell",
             "image": image.filter(|_| !needs_own).map_or(own["image"].clone(), Value::from),
-            // It ends by itself if kk is killed.
+            // The pod exits by itself if kk is killed.
             "command": ["sh", "-c", "trap exit TERM INT; sleep 25000 & wait"],
             "securityContext": own["securityContext"],
             "resources": { "requests": { "cpu": "10m", "memory": "32Mi" }, "limits": { "cpu": "1", "memory": "256Mi" } },
@@ -143,7 +143,7 @@ fn helper_pod(name: &str, like: &Object, image: Option<&str>, claims: &[(&str, &
 }
 
 impl Application {
-    /// A shell with the data of a part, and with `backups` one with its backup volume. They may be the same.
+    /// Returns a shell for the data of a part and, with `backups`, one for its backup volume. They may be the same.
     pub(super) async fn shells(
         &self,
         part: &BackupPart,
@@ -187,7 +187,7 @@ impl Application {
         self.start_helper(part, &[(&claim, BACKUPS)], ledger, snapshot).await
     }
 
-    /// Deletes the temporary pods among these. One that is left ends by itself.
+    /// Deletes the temporary pods of these shells. A leftover pod exits by itself.
     pub(super) async fn close<const N: usize>(&self, shells: [Shell; N]) {
         if let Some(shell) = shells.into_iter().find(|shell| shell.temporary) {
             let _ = self.kubectl.delete(&["pod", &shell.pod]).await;

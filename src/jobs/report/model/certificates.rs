@@ -1,4 +1,4 @@
-//! Certificates with their end dates. Those of the same name that end on the same day are one line.
+//! Certificates and their expiry dates. Those with the same name and expiry day share a line.
 
 use serde::Serialize;
 
@@ -9,19 +9,19 @@ use crate::plan::expiry::{CertificateRow, CertificateValidity, Expiry};
 #[serde(rename_all = "camelCase")]
 pub struct ReportedCertificate {
     pub name: String,
-    /// Empty: on the machine on which kk runs.
+    /// Empty for a certificate on the machine that runs kk.
     pub hosts: Vec<String>,
-    /// `2027-11-25`; `None` where it cannot be read.
+    /// `2027-11-25`; `None` if the certificate is unreadable.
     pub ends: Option<String>,
     pub days_left: Option<i64>,
     pub state: CertificateValidity,
-    /// Why it cannot be read.
+    /// Why the certificate is unreadable.
     pub problem: Option<String>,
 }
 
 pub(super) fn certificates(expiry: &Expiry) -> Vec<ReportedCertificate> {
     let mut rows: Vec<&CertificateRow> = expiry.certificates.iter().collect();
-    // What cannot be read comes first: it has no end.
+    // Unreadable certificates have no expiry date and sort first.
     rows.sort_by_key(|row| row.not_after);
     let mut all: Vec<ReportedCertificate> = Vec::new();
     for row in rows {

@@ -1,4 +1,4 @@
-//! The checks of `kk status`. What is the same on several hosts, or for several directories or services, is one line.
+//! The checks of `kk status`. Identical results for several hosts, directories or services share a line.
 
 use serde::Serialize;
 
@@ -19,7 +19,7 @@ pub struct ConcernChecks {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct CheckResult {
-    /// Empty where it is about the whole cluster.
+    /// Empty for a cluster-wide check.
     pub hosts: Vec<String>,
     /// Directories, services, …; may be empty.
     pub subjects: Vec<String>,
@@ -46,7 +46,7 @@ pub(super) fn check(concern: &ConcernStatus) -> ConcernChecks {
     ConcernChecks { name: concern.name, checked: concern.lines.len(), failed, lines: shared(of_hosts) }
 }
 
-/// The lines with all hosts for which they are the same.
+/// Merges identical results of several hosts into one line.
 fn shared(of_hosts: Vec<CheckResult>) -> Vec<CheckResult> {
     let mut lines: Vec<CheckResult> = Vec::new();
     for line in of_hosts {

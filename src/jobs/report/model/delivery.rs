@@ -10,7 +10,6 @@ use crate::quantity;
 use crate::site::Delivery;
 use crate::trust::receipt;
 
-/// What was delivered.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct DeliveredBundle {
@@ -20,7 +19,7 @@ pub struct DeliveredBundle {
     pub release: Option<u64>,
     pub result: receipt::DeliveryState,
     pub when: String,
-    /// Fingerprint and name of the key that signed it; `None` where the site did not check a signature.
+    /// Fingerprint and name of the signing key; `None` if the site did not verify a signature.
     pub signer: Option<String>,
     pub receipt: Option<ReportedReceipt>,
     /// Components, then charts.
@@ -38,7 +37,7 @@ pub struct ReportedReceipt {
     pub key: String,
 }
 
-/// Something with a version in the bundle.
+/// A versioned item in the bundle.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct DeliveredVersion {
@@ -68,7 +67,7 @@ pub(super) fn delivered(
     }
 }
 
-/// Each name once, whatever the number of architectures.
+/// Lists each name once, regardless of the number of architectures.
 fn versions<'a>(all: impl Iterator<Item = (&'a str, &'a str)>) -> Vec<DeliveredVersion> {
     let mut named: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for (name, version) in all {

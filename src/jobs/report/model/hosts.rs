@@ -17,7 +17,7 @@ pub struct HostGroup {
     pub hosts: Vec<ReportedHost>,
 }
 
-/// One host. What is not known is `None`.
+/// One host. Unknown values are `None`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ReportedHost {
@@ -29,7 +29,7 @@ pub struct ReportedHost {
     pub arch: Option<String>,
     pub kubelet: Option<String>,
     pub runtime: Option<String>,
-    /// Why it could not be looked at.
+    /// Why the host could not be inspected.
     pub problem: Option<String>,
 }
 

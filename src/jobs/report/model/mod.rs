@@ -1,4 +1,4 @@
-//! What a report says, put together from what was found. Pure.
+//! Builds the report from the collected data. Pure.
 
 mod certificates;
 mod checks;
@@ -31,7 +31,7 @@ pub use runs::{RunLine, Runs};
 /// The concern of `kk status` that compares hosts with the cluster file.
 const DRIFT: &str = "drift";
 
-/// What was found, before it is put together.
+/// The collected data from which the report is built.
 pub struct ReportSources {
     /// In seconds since 1970.
     pub made: i64,
@@ -46,14 +46,14 @@ pub struct ReportSources {
     /// The bundle that the hosts run.
     pub delivery: Option<Delivery>,
     pub receipt: Option<ReportedReceipt>,
-    /// What is in this bundle.
+    /// The inventory of that bundle.
     pub inventory: Option<Inventory>,
     pub runs: Vec<PastRun>,
     /// Digest of the last line of the journals.
     pub journal: Option<Digest>,
 }
 
-/// What an acceptance report says.
+/// The content of an acceptance report.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct AcceptanceReport {
@@ -64,23 +64,22 @@ pub struct AcceptanceReport {
     pub kk: String,
     /// Every check passed.
     pub passed: bool,
-    /// How many checks there were, those of `differences` included.
+    /// Number of checks, including those in `differences`.
     pub checked: usize,
     pub failed: usize,
-    /// `None` where no delivery is recorded.
+    /// `None` if no delivery is recorded.
     pub delivery: Option<DeliveredBundle>,
     pub hosts: Vec<HostGroup>,
     pub checks: Vec<ConcernChecks>,
     /// Checks without a result.
     pub unknown: Vec<UnknownCheck>,
-    /// Those that end first come first.
+    /// Sorted by expiry, earliest first.
     pub certificates: Vec<ReportedCertificate>,
     pub runs: Runs,
-    /// Hosts compared with the cluster file; `None` where no host could be compared.
+    /// Drift of the hosts from the cluster file; `None` if no host could be compared.
     pub differences: Option<ConcernChecks>,
 }
 
-/// Puts the report together.
 pub fn report(cluster: &Cluster, found: &ReportSources) -> AcceptanceReport {
     let lines = || found.status.concerns.iter().flat_map(|concern| &concern.lines);
     let (checked, failed) = (lines().count(), lines().filter(|line| !line.well).count());

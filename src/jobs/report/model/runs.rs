@@ -9,20 +9,20 @@ use crate::quantity;
 use crate::run::Command;
 use crate::run::history::{PastRun, RunEnd};
 
-/// So many runs are listed, the newest ones.
+/// Maximum number of runs listed. The newest are kept.
 const MOST: usize = 50;
 
-/// What was run on the site.
+/// The site's run history.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Runs {
-    /// When the first installation that succeeded began.
+    /// Start time of the first successful installation.
     pub installed: Option<String>,
-    /// The first one first.
+    /// Oldest first.
     pub runs: Vec<RunLine>,
-    /// How many older ones are not listed.
+    /// Number of older runs that are not listed.
     pub older: usize,
-    /// Digest of the last line of the journals: who changes them later cannot keep it.
+    /// Digest of the last line of the journals. Any later edit to them changes it.
     pub journal: Option<Digest>,
 }
 
@@ -36,7 +36,7 @@ pub struct RunLine {
     pub command: String,
     pub outcome: RunEnd,
     pub seconds: Option<f64>,
-    /// The same for people.
+    /// The duration, human-readable.
     pub took: Option<String>,
 }
 
@@ -65,7 +65,7 @@ fn line(run: &PastRun) -> RunLine {
     }
 }
 
-/// As other times of the report are written; the journal's own text where it is none.
+/// Formats a journal time like the report's other times. Returns the text unchanged if it does not parse.
 fn moment(text: &str) -> String {
     OffsetDateTime::parse(text, &Rfc3339)
         .map_or_else(|_| text.to_owned(), |moment| quantity::moment(moment.unix_timestamp()))
