@@ -19,7 +19,7 @@ pub const SECRET: &str = "kk-ledger";
 const LEDGER: &str = "ledger";
 const ARCHIVES: &str = "archives";
 const FORMAT: u32 = 1;
-/// The largest document, uncompressed. The Secret is limited to 1 MiB.
+/// Maximum uncompressed size of a document. The Secret is limited to 1 MiB.
 const LARGEST: u64 = 64 << 20;
 
 /// Backups outside the cluster.
@@ -30,7 +30,7 @@ pub struct ArchiveLog {
     pub entries: Vec<ArchiveEntry>,
     /// When the schedule was installed, and the seconds between two backups.
     pub schedule: Option<(i64, u64)>,
-    /// Of the last scheduled backup.
+    /// The failure of the last scheduled backup, if any.
     pub failure: Option<FailedBackup>,
 }
 
@@ -63,7 +63,7 @@ struct Document<T> {
     content: T,
 }
 
-/// What this run has last read or written.
+/// The state of the Secret as this run last read or wrote it.
 #[derive(Clone, Debug, Default)]
 pub struct Stored {
     /// For each document, the digest of its content. `None` if the Secret does not exist.
@@ -143,7 +143,7 @@ impl Stored {
             if !failure.certain {
                 return Err(failure);
             }
-            // The first try may have succeeded with its answer lost.
+            // The first attempt may have succeeded, with only its response lost.
             let (now, _) = Self::read(kubectl).await?;
             if now.digest(document) == self.digest(document) {
                 return Err(Failure::unknown(format!("the ledger cannot be saved: {failure}")));
@@ -158,7 +158,7 @@ impl Stored {
 
 fn encode(content: &impl Serialize) -> Result<String, Failure> {
     let json = serde_json::to_vec(&Document { format: FORMAT, content }).map_err(std::io::Error::other);
-    // Versions repeat most of each other, and zstd finds that at a distance where gzip does not.
+    // Versions are mostly identical, and zstd's window is large enough to exploit that, unlike gzip's.
     let packed = json.and_then(|json| zstd::bulk::compress(&json, 3));
     packed
         .map(|packed| BASE64.encode(packed))

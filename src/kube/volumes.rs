@@ -1,4 +1,4 @@
-//! The PersistentVolumeClaims of an application: which are its own, what a backup covers, and how they are kept, resized and replaced.
+//! The PersistentVolumeClaims of an application: which ones it owns, which a backup covers, and how they are kept, resized and replaced.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -74,7 +74,7 @@ pub(super) fn is_dumped(name: &str, dump: &Dump, claim: &str, volume: &Volume) -
 #[derive(Debug, Default)]
 pub struct Coverage {
     pub parts: Vec<BackupPart>,
-    /// Each with the reason.
+    /// Omitted volumes, each with the reason.
     pub left_out: Vec<String>,
 }
 
@@ -183,7 +183,7 @@ pub async fn find_lost(
     Ok(())
 }
 
-/// The object of an empty claim. With Helm's label, it belongs to its release.
+/// Returns the manifest of an empty claim. Helm's label makes it part of its release.
 pub(super) fn claim_object(namespace: &str, name: &str, volume: &Volume) -> String {
     let mut annotations = json!({ POLICY: "keep" });
     if volume.labels.get("app.kubernetes.io/managed-by").is_some_and(|by| by == "Helm") {

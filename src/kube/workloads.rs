@@ -16,9 +16,9 @@ use crate::ledger::{
 };
 use crate::printable;
 
-/// On a stopped workload: how many replicas it had. Another run may be the one that starts it.
+/// Annotation with a stopped workload's former replica count, because a different run may restart it.
 const REPLICAS: &str = "kk.dev/replicas";
-/// On a CronJob that `kk` suspended.
+/// Marks a CronJob that `kk` suspended.
 const SUSPENDED: &str = "kk.dev/suspended";
 /// A node selector that no node matches stops a DaemonSet.
 const STOPPED: &str = "kk.dev/stopped";
@@ -58,7 +58,7 @@ fn start_patch(workload: &Object) -> Option<Value> {
         json!({ "suspend": false })
     } else {
         let replicas = workload.annotation(REPLICAS)?.parse::<u64>().unwrap_or(1);
-        // Helm has set the replicas of a new version already.
+        // For a new version, Helm has already set the replicas.
         if workload.pods().0 == 0 { json!({ "replicas": replicas }) } else { json!({}) }
     };
     Some(json!({ "metadata": { "annotations": { REPLICAS: null, SUSPENDED: null } }, "spec": spec }))
@@ -94,14 +94,14 @@ impl Snapshot {
         all
     }
 
-    /// The pods and Jobs that must be gone once these workloads are stopped. `all_jobs`: also those that are no migration.
+    /// Returns the pods and Jobs that must be gone once these workloads are stopped. `all_jobs` includes Jobs that are not migrations.
     fn writers<'a>(&'a self, stopped: &[&Object], all_jobs: bool) -> Vec<&'a Object> {
         let writes = |pod: &&Object| {
             stopped.iter().any(|workload| workload.controls(pod))
                 || jobs::is_migration_pod(pod)
                 || (all_jobs && (pod.owner("Job").is_some() || pod.label(super::data::HELPER).is_some()))
         };
-        // Until its controller has seen the change, it may still create a pod.
+        // Until a workload's controller has observed the change, it may still create a pod.
         let unseen = self.workloads().filter(|one| one.kind != "CronJob" && !one.is_observed());
         let unseen = unseen.filter(|one| stopped.iter().any(|workload| workload.reference() == one.reference()));
         let migrations = self.of_kind("Job").filter(|job| job.label(jobs::MIGRATION).is_some());
@@ -110,7 +110,7 @@ impl Snapshot {
 }
 
 impl Application {
-    /// What the planners need to know, and the snapshot that it was read from.
+    /// Returns the observed state for the planners, and the snapshot that it was read from.
     pub async fn observed(&self, ledger: &Ledger) -> Result<(Observed, Snapshot), Failure> {
         let kubectl = &self.kubectl;
         let (snapshot, revisions) = tokio::try_join!(Snapshot::take(kubectl), helm::revisions(kubectl))?;
@@ -249,12 +249,12 @@ impl Application {
             return Ok(());
         }
         self.kubectl.delete_and_wait(&names, SHUTDOWN).await?;
-        // The status of a workload follows its pods a moment later.
+        // A workload's status lags behind its pods.
         tokio::time::sleep(Duration::from_secs(1)).await;
         Ok(())
     }
 
-    /// Replaces stuck pods of a release while Helm waits for it. Ends only with a failure.
+    /// Replaces stuck pods of a release while Helm waits for it. Returns only on failure.
     pub(super) async fn keep_unsticking(&self, release: &str) -> Failure {
         loop {
             tokio::time::sleep(Duration::from_secs(5)).await;
@@ -290,7 +290,7 @@ impl Application {
         let failure = self.kubectl.confirm(Failure::new(message).details(self.quoted(&said))).await;
         let Ok(snapshot) = Snapshot::take(&self.kubectl).await else { return Err(failure) };
         let mut services = snapshot.of_role(ledger, Role::Service);
-        // The Service of a chart may have another name than its workload.
+        // A chart's Service may be named differently from its workload.
         services.retain(|service| service.name() == check.service || !spec.services.contains_key(&check.service));
         Err(failure.details(self.diagnose(&snapshot, &services, true).await))
     }

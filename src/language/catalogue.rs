@@ -1,4 +1,4 @@
-//! The Chinese texts of what has a stable name: data in `manifests/text/zh.yaml`.
+//! Chinese texts for items with a stable name, loaded from `manifests/text/zh.yaml`.
 
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
@@ -9,22 +9,22 @@ use super::{Language, message_in};
 
 const TEXT: &str = include_str!("../../manifests/text/zh.yaml");
 
-/// Every text by what it belongs to, and not by its English wording.
+/// All texts, keyed by the item that they belong to rather than by English wording.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct HelpTexts {
     pub headings: ClapHeadings,
-    /// Texts of arguments that several commands have, by the argument's id.
+    /// Texts of arguments shared by several commands, by argument ID.
     pub arguments: BTreeMap<String, String>,
-    /// Command → its texts. The name of `kk` itself is "kk", that of others has no "kk": "create cluster".
+    /// Command → its texts. The root command is "kk"; subcommands omit that prefix: "create cluster".
     pub commands: BTreeMap<String, CommandTexts>,
-    /// Parts of a job and stages of a plan. A key that ends with * has one text for all names that begin so.
+    /// Job phases and plan stages. A key that ends with * matches all names with that prefix.
     pub phases: BTreeMap<String, String>,
-    /// Steps on hosts, by their ids, likewise.
+    /// Steps on hosts, by ID, with the same wildcard rule.
     pub steps: BTreeMap<String, String>,
 }
 
-/// What clap says by itself.
+/// clap's built-in texts.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ClapHeadings {
@@ -35,14 +35,14 @@ pub struct ClapHeadings {
     pub environment: String,
     pub default: String,
     pub values: String,
-    /// What `--help` says about itself where `-h` shows as much.
+    /// The description of `--help` if `-h` shows the same text.
     pub help_alone: String,
-    /// What `-h` says about itself.
+    /// The description of `-h`.
     pub help: String,
-    /// What `--help` says about itself.
+    /// The description of `--help`.
     pub help_in_full: String,
     pub help_of_commands: String,
-    /// Above the groups of commands in the help of `kk` itself.
+    /// Headings of the command groups in the top-level help.
     pub first_delivery: String,
     pub prepare: String,
     pub install: String,
@@ -57,7 +57,7 @@ pub struct ClapHeadings {
 pub struct CommandTexts {
     /// The first line is what `-h` and the list of commands show; `--help` shows all.
     pub help: String,
-    /// Texts of arguments that this command alone has, or means in its own way.
+    /// Texts of arguments that are specific to this command, or have a different meaning in it.
     #[serde(default)]
     pub arguments: BTreeMap<String, String>,
 }
@@ -75,22 +75,22 @@ impl HelpTexts {
     }
 }
 
-/// A part of a job or a stage of a plan: its text where Chinese is spoken, and else the English title.
+/// Returns the title of a job phase or plan stage in the current language.
 pub fn phase(name: &str, title: &str) -> String {
     phase_in(Language::spoken(), name, title)
 }
 
-/// The same in this language.
+/// Like [`phase`], for the given language.
 pub fn phase_in(language: Language, name: &str, title: &str) -> String {
     title_in(language, title, |catalogue| named(&catalogue.phases, name))
 }
 
-/// The same for a step on a host.
+/// Like [`phase`], for a step on a host.
 pub fn step(id: &str, title: &str) -> String {
     step_in(Language::spoken(), id, title)
 }
 
-/// The same in this language.
+/// Like [`step`], for the given language.
 pub fn step_in(language: Language, id: &str, title: &str) -> String {
     title_in(language, title, |catalogue| named(&catalogue.steps, id))
 }
@@ -102,7 +102,7 @@ fn title_in(language: Language, title: &str, by_name: impl FnOnce(&HelpTexts) ->
         .unwrap_or_else(|| message_in(language, title).into_owned())
 }
 
-/// The catalogue of a language. It is read once, and never for English.
+/// Returns the catalogue of a language. Loaded once, and never for English.
 fn texts_in(language: Language) -> Option<&'static HelpTexts> {
     static READ: OnceLock<Option<HelpTexts>> = OnceLock::new();
     match language {

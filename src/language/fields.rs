@@ -1,4 +1,4 @@
-//! What fields of files mean, in Chinese: data in `manifests/text/fields.zh.yaml`, by the English text, which the schema has.
+//! Chinese descriptions of file fields, loaded from `manifests/text/fields.zh.yaml` and keyed by the schema's English text.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -16,7 +16,7 @@ pub fn built_in() -> Result<FieldTexts, serde_saphyr::Error> {
     serde_saphyr::from_str(TEXT)
 }
 
-/// The meaning of a field in the language that is spoken.
+/// Returns a field's description in the current language.
 pub fn meaning(english: &str) -> Cow<'_, str> {
     static READ: OnceLock<Option<FieldTexts>> = OnceLock::new();
     let texts = match Language::spoken() {

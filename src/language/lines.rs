@@ -2,19 +2,19 @@
 
 use console::measure_text_width;
 
-/// What no line begins with.
+/// Characters that must not start a line.
 const CLOSING: &str = "，。；：！？、）》」”’…)]";
 
-/// What no line ends with.
+/// Characters that must not end a line.
 const OPENING: &str = "（《「“‘([";
 
-/// The text in lines of at most so many cells. Lines that it has stay, and a word of Latin letters stays whole.
+/// Wraps text to at most `width` terminal cells. Keeps existing line breaks, and never splits a word of Latin letters.
 pub fn wrap(text: &str, width: usize) -> String {
     let lines = text.lines().map(|line| wrap_line(line, width));
     lines.collect::<Vec<_>>().join("\n")
 }
 
-/// How many cells of a terminal a text takes.
+/// Returns the display width of a text in terminal cells.
 pub fn cells(text: &str) -> usize {
     measure_text_width(text)
 }
@@ -33,7 +33,7 @@ fn wrap_line(line: &str, width: usize) -> String {
     out
 }
 
-/// The pieces between which a line may be broken, each with the spaces that follow it.
+/// Splits a line at its break opportunities. Each piece keeps its trailing spaces.
 fn pieces(line: &str) -> Vec<&str> {
     let mut pieces = Vec::new();
     let mut start = 0;

@@ -1,8 +1,8 @@
-//! The language of texts for people. Data, JSON and files are the same in every language, but for comments that explain a file.
+//! The language of user-facing text. Data, JSON and files are the same in every language, except for explanatory comments in files.
 //!
-//! Code has the English text, and `manifests/text` the Chinese one. Questions, results and progress are translated where they are made,
-//! by [`crate::say!`]. Errors, warnings and findings are made in English, because journals and JSON keep them so, and [`message`]
-//! translates them when they are printed. Commands, stages and steps are translated by their names ([`catalogue`]).
+//! The English text is in the code, and the Chinese text in `manifests/text`. [`crate::say!`] translates prompts, results and progress when
+//! they are created. Errors, warnings and findings are created in English, because journals and JSON store them that way, and [`message`]
+//! translates them when they are printed. Commands, stages and steps are translated by name ([`catalogue`]).
 
 pub(crate) mod catalogue;
 pub(crate) mod fields;
@@ -18,12 +18,13 @@ use serde::{Deserialize, Serialize};
 
 pub use messages::{message, message_in, translated, word, word_in};
 
-/// Whether texts for people are Chinese now.
+/// Whether the current language is Chinese.
 static CHINESE: AtomicBool = AtomicBool::new(false);
 
 /// Formats a text in the operator's language, or in the language after `in`. The English template is its ID in the catalog.
 ///
-/// Every place is named as an argument, and the compiler checks that: `say!("{host} has {count} pods", host, count = pods.len())`.
+/// Every placeholder must be passed as an argument, and the compiler checks that: `say!("{host} has {count} pods", host, count =
+/// pods.len())`.
 #[macro_export]
 macro_rules! say {
     (@value $name:ident) => { &$name };
@@ -54,7 +55,7 @@ pub enum Language {
 impl Language {
     pub const ALL: &'static [Self] = &[Self::English, Self::Chinese];
 
-    /// As files spell it.
+    /// Returns the name used in files.
     pub const fn name(self) -> &'static str {
         match self {
             Self::English => "en",
@@ -67,23 +68,23 @@ impl Language {
         Self::of(|name| std::env::var(name).ok())
     }
 
-    /// The language of all texts that are made from now on.
+    /// Makes this the current language.
     pub fn speak(self) {
         CHINESE.store(self == Self::Chinese, Ordering::Relaxed);
     }
 
-    /// The language of the texts that are made now; English until [`Self::speak`] says otherwise.
+    /// Returns the current language: English until [`Self::speak`] is called.
     pub fn spoken() -> Self {
         if CHINESE.load(Ordering::Relaxed) { Self::Chinese } else { Self::English }
     }
 
-    /// `KK_LANG` decides; without it the locale does, where the terminal can show Chinese.
+    /// Uses `KK_LANG` if set, otherwise the locale, provided that the terminal can show Chinese.
     fn of(variable: impl Fn(&str) -> Option<String>) -> Self {
         let set = |name: &str| variable(name).filter(|value| !value.is_empty());
         if let Some(wanted) = set("KK_LANG") {
             return if is_chinese(&wanted) { Self::Chinese } else { Self::English };
         }
-        // The console of Linux has no Chinese characters: it shows a box for each.
+        // The Linux console has no Chinese glyphs, and shows a box for each.
         let console = set("TERM").is_some_and(|terminal| terminal == "linux");
         let locale = ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter().find_map(set);
         match locale {
@@ -98,7 +99,7 @@ fn is_chinese(locale: &str) -> bool {
     locale.to_ascii_lowercase().starts_with("zh")
 }
 
-/// `kk` writes UTF-8. A locale without a character set is taken for UTF-8, as most terminals are.
+/// `kk` writes UTF-8. A locale without a character set counts as UTF-8, which most terminals use.
 fn is_utf8(locale: &str) -> bool {
     let set = locale.split_once('.').map(|(_, set)| set.to_ascii_lowercase().replace('-', ""));
     set.is_none_or(|set| set.starts_with("utf8"))

@@ -1,4 +1,4 @@
-//! Which language is spoken, and whether the catalogue has all that has a name.
+//! Tests language selection, and that the catalogue covers every named item.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -35,7 +35,7 @@ fn chinese_is_written_where_it_can_be_shown() {
     assert_eq!(of(&[("LANG", "zh_CN.UTF-8"), ("TERM", "linux"), ("KK_LANG", "zh")]), Chinese);
 }
 
-/// Steps whose English title names the host that they are about. It is not the host on which they run, so it must be read.
+/// Steps whose English title names their target host. They run on a different host, so that name must stay visible.
 const ENGLISH: [&str; 6] =
     ["nodes/delete", "nodes/drain", "upgrade/back", "upgrade/put-back", "upgrade/set-aside", "upgrade/settled"];
 
@@ -65,7 +65,7 @@ fn every_phase_and_step_has_a_chinese_text_and_no_text_is_left_over() {
     assert!(faults.is_empty(), "manifests/text/zh.yaml does not fit the code:\n{}", faults.join("\n"));
 }
 
-/// The literals with which calls begin, and `etcd-*` for `format!("etcd-{version}")`.
+/// Returns the literal first arguments of these calls; `etcd-*` for `format!("etcd-{version}")`.
 fn first_arguments(source: &str, call: &str) -> Vec<String> {
     let literal = |(at, _): (usize, &str)| {
         let rest = source[at + call.len()..].trim_start();
@@ -76,7 +76,7 @@ fn first_arguments(source: &str, call: &str) -> Vec<String> {
     source.match_indices(call).filter_map(literal).filter(|name| !name.is_empty()).collect()
 }
 
-/// All code that is no test.
+/// Collects all non-test code.
 fn collect(folder: &Path, source: &mut String) {
     for entry in fs::read_dir(folder).unwrap() {
         let path = entry.unwrap().path();

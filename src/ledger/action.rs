@@ -1,4 +1,4 @@
-//! The single actions that a change consists of.
+//! The individual actions that a change consists of.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -32,7 +32,7 @@ pub struct Plan {
     /// The version that runs afterwards.
     pub version: Option<Arc<Version>>,
     pub actions: Vec<Action>,
-    /// It leaves the stores as they are, because another image has run on their volumes.
+    /// The plan leaves the stores unchanged, because another image has run on their volumes.
     pub keeps_stores: bool,
 }
 
@@ -48,7 +48,7 @@ pub enum Action {
     CreateSecrets,
     /// Deletes migration Jobs and waits until their pods are gone.
     StopJobs,
-    /// The same for all services, and for stores that mount one of these claims.
+    /// Like `StopJobs`, and also stops all services, and the stores that mount one of these claims.
     Stop {
         claims: Vec<String>,
     },
@@ -68,7 +68,7 @@ pub enum Action {
     BackUp {
         purpose: Purpose,
         parts: Vec<BackupPart>,
-        /// False only for data that an interrupted restore has damaged. Its safety copy exists already.
+        /// False only for data that an interrupted restore has damaged, because its safety copy already exists.
         required: bool,
     },
     /// Writes an encrypted backup outside the cluster.
@@ -81,7 +81,7 @@ pub enum Action {
         /// Names of Secrets.
         from: String,
         to: String,
-        /// The version whose command does it; `None` where the operator says that the store has the value.
+        /// The version whose command makes the change; `None` if the operator says that the store already has the value.
         by: Option<Arc<Version>>,
     },
     Install(ReleaseDigest, Role),
@@ -101,7 +101,7 @@ pub enum Action {
     Start,
     /// Replaces the pods of these workloads and waits until they are ready. The ledger does not change.
     Restart(Vec<String>),
-    /// Gives the cluster the site's certificate and its credentials for the registry, where nothing else changes.
+    /// Stores the site's certificate and registry credentials in the cluster, if nothing else changes.
     StoreSiteSecrets,
     Check,
     Commit,
@@ -162,7 +162,7 @@ impl Action {
 }
 
 impl Plan {
-    /// The rollback rule of the migration that it runs.
+    /// Returns the rollback rule of the plan's migration.
     pub fn migration(&self) -> Option<Back> {
         self.actions.iter().find_map(|action| match action {
             Action::Migrate { back, .. } => Some(*back),
@@ -170,7 +170,7 @@ impl Plan {
         })
     }
 
-    /// The backup that it restores.
+    /// Returns the backup that the plan restores.
     pub fn restores(&self) -> Option<&Arc<Backup>> {
         self.actions.iter().find_map(|action| match action {
             Action::Restore(backup) => Some(backup),
@@ -178,7 +178,7 @@ impl Plan {
         })
     }
 
-    /// What it backs up on the backup volumes.
+    /// Returns the parts that the plan backs up to the backup volumes.
     pub fn backs_up(&self) -> impl Iterator<Item = &BackupPart> {
         self.actions.iter().flat_map(|action| match action {
             Action::BackUp { parts, required: true, .. } => parts.as_slice(),

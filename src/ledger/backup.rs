@@ -13,7 +13,7 @@ pub struct Backup {
     pub purpose: Purpose,
     /// In seconds since 1970.
     pub taken: i64,
-    /// False while it is written or deleted. Such a backup is not listed, and the next one deletes its files.
+    /// False while the backup is being written or deleted. Such a backup is not listed, and the next one deletes its files.
     pub complete: bool,
     /// The version that was deployed.
     pub version: Option<String>,
@@ -25,13 +25,13 @@ pub struct Backup {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Purpose {
-    /// Before a migration or a change of stores. The newest [`super::KEPT`] are kept, and all that a rollback needs.
+    /// Taken before a migration or a change of stores. The newest [`super::KEPT`] are kept, and all that a rollback needs.
     PreUpgrade,
-    /// Of the data that a restore replaced. Only a person deletes it.
+    /// A copy of the data that a restore replaced. Never deleted automatically.
     SafetyCopy,
-    /// By `kk app backup`, on a backup volume. Only a person deletes it.
+    /// Taken by `kk app backup`, on a backup volume. Never deleted automatically.
     Manual,
-    /// By `kk app backup`, in an encrypted file outside the cluster.
+    /// Taken by `kk app backup`, in an encrypted file outside the cluster.
     Archive,
 }
 
@@ -62,14 +62,14 @@ pub struct Dump {
     pub store: String,
     /// The store's Helm release.
     pub release: String,
-    /// As `kubectl exec` takes it.
+    /// The target argument of `kubectl exec`.
     pub pod: String,
     /// Empty for the default container.
     pub container: String,
     pub run: Vec<String>,
-    /// Empty where the vendor gave none.
+    /// Empty if the vendor gave no restore command.
     pub restore: Vec<String>,
-    /// Of the backup volume; empty for the size of the data volume.
+    /// Size of the backup volume; empty means the size of the data volume.
     pub size: String,
 }
 

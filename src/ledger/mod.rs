@@ -49,7 +49,7 @@ pub struct Ledger {
     pub engines: BTreeMap<String, String>,
     /// For each secret setting, the value that the stores accept.
     pub credentials: BTreeMap<String, Credential>,
-    /// Every Helm release that `kk` has installed for the application. It touches no other.
+    /// Every Helm release that `kk` has installed for the application. `kk` touches no other release.
     pub releases: BTreeMap<String, OwnedRelease>,
     /// The application's PersistentVolumeClaims, by name.
     pub volumes: BTreeMap<String, Volume>,
@@ -70,7 +70,7 @@ pub struct Deployment {
     pub since: Option<i64>,
     /// The Helm revisions of its services.
     pub services: BTreeMap<String, Installed>,
-    /// `None` where an earlier release of `kk` did not record them.
+    /// `None` if an earlier release of `kk` did not record them.
     pub stores: Option<Stores>,
     /// The ID of the last backup before its migration.
     pub backup: Option<String>,
@@ -83,7 +83,7 @@ pub struct Deployment {
 #[serde(rename_all = "camelCase")]
 pub struct Migration {
     pub schema: String,
-    /// How it is rolled back at this site, which can be stricter than the vendor's rule.
+    /// The rollback rule at this site, which can be stricter than the vendor's.
     pub back: Back,
     pub before: Data,
     pub finished: bool,
@@ -113,7 +113,7 @@ pub enum Pending {
 pub struct Data {
     /// Whether a service has ever been able to write.
     pub exists: bool,
-    /// `None` where it is not known.
+    /// `None` if unknown.
     pub version: Option<DataVersion>,
     /// The version that was deployed when the restored backup was taken, until another one has worked on the data.
     pub restored_from: Option<String>,
@@ -130,7 +130,7 @@ impl Data {
         self.damaged.is_empty() && self.readers.contains(&version.schema)
     }
 
-    /// The newest version whose migration may have written to it.
+    /// Returns the newest version whose migration may have written to the data.
     pub fn newest(&self) -> Option<&DataVersion> {
         self.migrating_to.as_ref().or(self.version.as_ref())
     }
@@ -148,7 +148,7 @@ pub struct Stores {
 #[serde(rename_all = "camelCase")]
 pub struct Credential {
     pub secret: String,
-    /// The store may have this one instead: a change has started.
+    /// Set once a change has started: the store may have this value instead.
     pub changing_to: Option<String>,
 }
 
@@ -182,7 +182,7 @@ pub struct Installed {
     pub revision: u32,
 }
 
-/// What it takes to create a PersistentVolumeClaim again.
+/// The fields needed to recreate a PersistentVolumeClaim.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct Volume {
@@ -220,14 +220,14 @@ pub struct Attempt {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum AttemptState {
-    /// Or killed, if it is the last one.
+    /// If this is the last attempt, it may also have been killed.
     Running,
     Done,
     Failed,
     Interrupted,
 }
 
-/// What the cluster reports right before a plan is made.
+/// The cluster's state right before planning.
 #[derive(Clone, Debug, Default)]
 pub struct Observed {
     /// The newest revision of each release in the namespace.
@@ -247,7 +247,7 @@ pub struct Observed {
 pub struct HelmRevision {
     pub revision: u32,
     pub status: HelmStatus,
-    /// Of its chart and values. Needed only for a store whose state is [`ReleaseState::Unknown`].
+    /// The digest of its chart and values. Needed only for a store whose state is [`ReleaseState::Unknown`].
     pub digest: Option<String>,
 }
 
@@ -260,7 +260,7 @@ pub enum HelmStatus {
 }
 
 impl Ledger {
-    /// The last committed deployment, also after a removal.
+    /// Returns the last committed deployment, even after a removal.
     pub fn current(&self) -> Option<&Deployment> {
         self.deployments.last()
     }
@@ -271,7 +271,7 @@ impl Ledger {
         reopened.or(self.current()).filter(|_| !self.removed)
     }
 
-    /// A complete backup.
+    /// Returns the backup with this ID if it is complete.
     pub fn backup(&self, id: &str) -> Option<&Arc<Backup>> {
         self.backups.iter().find(|backup| backup.id == id && backup.complete)
     }
@@ -296,7 +296,7 @@ impl Ledger {
         all.map(|(name, installed)| (name.as_str(), installed.revision)).collect()
     }
 
-    /// The newest version that is known to have brought the data up to date: what `upgradesFrom` is compared with.
+    /// Returns the newest version known to have brought the data up to date. `upgradesFrom` is compared with it.
     pub fn data_origin(&self) -> Option<&str> {
         let current = self.current().map(|current| &current.version);
         let usable = current.is_some_and(|current| self.data.is_readable_by(current));
@@ -328,7 +328,7 @@ impl Ledger {
             || stores.releases.iter().any(|(name, installed)| !self.has_installed(name, &installed.digest))
     }
 
-    /// Whether a version would start another image on a volume than the one that last ran there.
+    /// Whether a version would start a different image on a volume than the one that last ran there.
     fn changes_engine(&self, version: &Version) -> bool {
         version.engines.iter().any(|(store, engine)| self.engines.get(store).is_some_and(|last| last != engine))
     }

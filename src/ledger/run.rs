@@ -12,17 +12,17 @@ pub struct Failure {
     /// Pods, events and log lines, without secrets.
     pub details: Vec<String>,
     pub hint: Option<String>,
-    /// False if the cluster did not answer: nobody knows what happened, so nothing more is done.
+    /// False if the cluster did not respond. The outcome is then unknown, so the run stops.
     pub certain: bool,
 }
 
 impl Failure {
-    /// The cluster has said that it failed.
+    /// A failure that the cluster reported.
     pub fn new(message: impl Into<String>) -> Self {
         Self { message: message.into(), details: Vec::new(), hint: None, certain: true }
     }
 
-    /// The cluster has not answered.
+    /// A failure without a response from the cluster.
     pub fn unknown(message: impl Into<String>) -> Self {
         Self { certain: false, ..Self::new(message) }
     }
@@ -42,7 +42,7 @@ pub trait Target {
     /// Stores the ledger, unless another client has changed it since it was read.
     fn save(&mut self, ledger: &Ledger) -> impl Future<Output = Result<(), Failure>>;
     fn observe(&mut self, ledger: &Ledger) -> impl Future<Output = Result<Observed, Failure>>;
-    /// Carries out one action. The ledger already contains what was recorded for it.
+    /// Performs one action. The ledger has already recorded its start.
     fn perform(
         &mut self,
         action: &Action,
@@ -51,7 +51,7 @@ pub trait Target {
     ) -> impl Future<Output = Result<Outcome, Failure>>;
     /// Reports the failure of an action that the goal does not depend on.
     fn warn(&mut self, action: &Action, failure: Failure);
-    /// A new ID for an attempt. None is a prefix of another.
+    /// Returns a new attempt ID. No ID is a prefix of another.
     fn new_id(&mut self) -> String;
     /// In seconds since 1970.
     fn now(&self) -> i64;
@@ -62,7 +62,7 @@ pub struct Run<T> {
     pub target: T,
     pub ledger: Ledger,
     pub plan: Plan,
-    /// Backups that this attempt takes begin with it.
+    /// Also the ID prefix of the backups that this attempt takes.
     pub id: String,
 }
 
@@ -78,7 +78,7 @@ impl<T: Target> Run<T> {
         let context = Context { plan, id, now: target.now() };
         ledger.before(action, context);
         let attempt = ledger.open_attempt(id).map(|attempt| attempt.step = action.name());
-        // This also stores the result of the action before. If it is lost, that action counts as one that may have happened.
+        // This also saves the previous action's result. If the save is lost, that action counts as possibly done.
         if (attempt.is_some() && !matches!(action, Action::Commit)) || matches!(action, Action::DeleteBackup(_)) {
             target.save(ledger).await?;
         }
@@ -104,7 +104,7 @@ impl<T: Target> Run<T> {
             Err(failure) => {
                 if let Some(attempt) = ledger.open_attempt(id).filter(|_| failure.certain) {
                     attempt.state = AttemptState::Failed;
-                    // The failure of the action is the one to report. A recovery saves again, and stops if it cannot.
+                    // Report the action's failure, not this one. A recovery saves again, and stops if it cannot.
                     let _ = target.save(ledger).await;
                 }
                 Err(failure)
@@ -112,7 +112,7 @@ impl<T: Target> Run<T> {
         }
     }
 
-    /// The plan that follows a failure; `None` where this attempt did not begin, or did not get a certain answer.
+    /// Returns the recovery plan after a failure. `None` if this attempt did not begin, or its outcome is unknown.
     pub async fn recovery(&mut self) -> Result<Option<Result<Plan, Refusal>>, Failure> {
         let attempt = self.ledger.attempts.last().filter(|attempt| attempt.id == self.id);
         if attempt.is_none_or(|attempt| attempt.state != AttemptState::Failed) {

@@ -1,4 +1,4 @@
-//! How actions change the ledger: what is recorded before each, because it may happen, and after it, because it did.
+//! How actions change the ledger. Each is recorded twice: as possibly done before it runs, and as done afterwards.
 
 use std::sync::Arc;
 
@@ -22,7 +22,7 @@ pub(super) struct Context<'a> {
 }
 
 impl Ledger {
-    /// Takes in what happened without being recorded: changes by others, and stores that became ready after a run had ended.
+    /// Records what happened outside a run: changes by other clients, and stores that became ready after a run had ended.
     pub fn reconcile(&mut self, observed: &Observed) {
         for (name, release) in &mut self.releases {
             let newest = observed.releases.get(name).filter(|newest| newest.status == HelmStatus::Deployed);
@@ -159,7 +159,7 @@ impl Ledger {
         }
     }
 
-    /// The attempt with this ID, while it has not ended.
+    /// Returns the attempt with this ID if it has not ended.
     pub(super) fn open_attempt(&mut self, id: &str) -> Option<&mut Attempt> {
         self.attempts.last_mut().filter(|attempt| attempt.id == id && attempt.state == AttemptState::Running)
     }
@@ -243,7 +243,7 @@ impl Ledger {
             let before = candidate.migration.take().map_or_else(|| self.data.clone(), |earlier| earlier.before);
             candidate.migration = Some(Migration { schema: version.schema.clone(), back, before, finished: false });
         }
-        // `compatible` is a promise about the version before, and about no other.
+        // `compatible` applies only to the immediately preceding version.
         let previous = self.current().filter(|_| back == Back::Compatible).map(|one| one.version.schema.clone());
         self.data.readers.retain(|reader| Some(reader) == previous.as_ref());
         self.data.migrating_to = Some(version.data_version());
@@ -284,7 +284,7 @@ impl Ledger {
         }
     }
 
-    /// The services of a version may start, and write.
+    /// Records that the services of a version may start and write.
     fn admit(&mut self, version: &Version) {
         (self.data.exists, self.data.restored_from) = (true, None);
         self.data.readers.insert(version.schema.clone());

@@ -1,4 +1,4 @@
-//! A version of an application with a site's settings, reduced to what the state machine decides by.
+//! A version of an application with a site's settings, reduced to what the state machine needs.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,7 @@ use crate::digest::Digest;
 #[serde(rename_all = "camelCase")]
 pub struct Version {
     pub record: VersionRecord,
-    /// `None` where an earlier release of `kk` deployed it from another machine.
+    /// `None` if an earlier release of `kk` deployed it from another machine.
     pub bundle: Option<BundleId>,
     /// Equal for versions that expect the same data and migrate it in the same way.
     pub schema: String,
@@ -27,7 +27,7 @@ pub struct Version {
     /// The passwords that its stores use: setting → the oldest Secret with that value.
     pub credentials: BTreeMap<String, String>,
     pub dumps: Vec<Dump>,
-    /// A short digest of each of the vendor's files, by its path. Empty where an earlier release of `kk` deployed it.
+    /// A short digest of each of the vendor's files, by path. Empty if an earlier release of `kk` deployed the version.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub files: BTreeMap<String, String>,
 }

@@ -8,7 +8,7 @@ use crate::cluster::names;
 use crate::disk::DocumentKind;
 use crate::yaml::{self, Diagnostics, LoadError, ParsedFile};
 
-/// A manifest that was checked, with every default filled in.
+/// A validated manifest, with all defaults filled in.
 #[derive(Clone, Debug)]
 pub struct Manifest {
     /// `metadata.name`.
@@ -25,7 +25,7 @@ pub fn load(path: &Path) -> Result<Manifest, LoadError> {
     Ok(Manifest { name: file.metadata.name, spec: file.spec, path: path.to_owned() })
 }
 
-/// Checks a file that was read, and fills in its defaults. All its errors come at once.
+/// Validates a parsed file and fills in its defaults. Reports all errors together.
 pub fn read(source: &ParsedFile) -> Result<ManifestFile, Diagnostics> {
     let others = |kind: &str| Some(format!("a second document of kind {kind:?}; a manifest file holds one Manifest"));
     let mut file: ManifestFile = source.check("Manifest", validate, others).map_err(|mut errors| {
@@ -43,13 +43,13 @@ pub fn read(source: &ParsedFile) -> Result<ManifestFile, Diagnostics> {
     if spec.arches.is_empty() {
         spec.arches.push("amd64".into());
     }
-    // Lists that were joined by hand name things twice; that is nobody's mistake.
+    // Lists merged by hand contain duplicates, which is not an error.
     once(&mut spec.arches);
     once(&mut spec.images);
     Ok(file)
 }
 
-/// The command that writes a manifest for what another kind of file asks for.
+/// Returns the command that generates a manifest from this other kind of file.
 fn other_kind(what: &str, source: &ParsedFile) -> String {
     let text = |path: &str| source.text(&yaml::YamlPath::of(path));
     let version = text("spec.kubernetes.version").or_else(|| text("spec.kubernetes.kube_version"));

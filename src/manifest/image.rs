@@ -40,7 +40,7 @@ impl ManifestImage {
         }
     }
 
-    /// Its own architectures; empty where it has those of the bundle.
+    /// Returns the image's own architectures; empty if it uses the bundle's.
     pub fn arches(&self) -> &[String] {
         match self {
             Self::Reference(_) => &[],
@@ -48,7 +48,7 @@ impl ManifestImage {
         }
     }
 
-    /// The archive that it comes from; empty where it comes from a registry.
+    /// Returns the path of the source archive; empty if the image comes from a registry.
     pub fn local_path(&self) -> &str {
         match self {
             Self::Reference(_) => "",

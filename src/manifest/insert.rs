@@ -1,17 +1,17 @@
-//! Adds images and charts to the text of a manifest, and leaves all else as it is: comments, order and quotes.
+//! Adds images and charts to the text of a manifest, preserving comments, order and quoting.
 //!
-//! A place for them is found by the positions of what was read. Whether it was the right one is proven afterwards: the new text
-//! must read as the old one with these entries, and nothing else.
+//! The insertion point comes from the parser's positions. The result is then verified: it must parse as the old manifest plus exactly these
+//! entries.
 
 use serde_json::Value;
 
 use crate::printable;
 use crate::yaml::{self, ParsedFile, Position, YamlPath};
 
-/// Entries of a list that go together.
+/// Related list entries.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EntryGroup {
-    /// What they are for; written above them as a comment where there is room.
+    /// Their purpose, written as a comment above them if the layout allows it.
     pub about: String,
     /// References of images, or charts as `{name: web, version: 1.2.3}`.
     pub entries: Vec<String>,
@@ -34,7 +34,7 @@ impl ManifestSection {
     }
 }
 
-/// Why nothing was added.
+/// Why the entries could not be added.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InsertError {
     #[error("it cannot be read")]
@@ -43,10 +43,8 @@ pub enum InsertError {
     Form(&'static str),
 }
 
-/// The text of a manifest with further entries at the end of a list; of a list in brackets at its beginning.
-///
-/// # Errors
-/// The text has a form in which no place for them is found.
+/// Returns the manifest text with entries added: at the end of a block list, or at the start of a flow list. Fails if no insertion point is
+/// found.
 pub fn with_entries(text: &str, list: ManifestSection, groups: &[EntryGroup]) -> Result<String, InsertError> {
     let source = yaml::parse("manifest", text.as_bytes()).map_err(|_| InsertError::Unreadable)?;
     let before = serde_saphyr::from_str::<Value>(text).map_err(|_| InsertError::Unreadable)?;
@@ -55,7 +53,7 @@ pub fn with_entries(text: &str, list: ManifestSection, groups: &[EntryGroup]) ->
     editor.candidates(&source).into_iter().find(proven).ok_or(InsertError::Form(list.key()))
 }
 
-/// Whether a text says what the manifest said, with these entries besides.
+/// Whether `after` parses as the original manifest plus these entries.
 fn is_proven(before: &Value, after: &str, key: &str, groups: &[EntryGroup]) -> bool {
     let Ok(mut after) = serde_saphyr::from_str::<Value>(after) else { return false };
     let mut before = before.clone();
@@ -76,11 +74,11 @@ fn take(manifest: &mut Value, key: &str) -> Vec<Value> {
 }
 
 struct Editor<'t> {
-    /// With their line breaks.
+    /// Including their line breaks.
     lines: Vec<&'t str>,
-    /// What ends a line in this file.
+    /// The file's line ending.
     end: &'static str,
-    /// Of the list in `spec`.
+    /// The list's key in `spec`.
     key: &'static str,
     groups: &'t [EntryGroup],
 }
@@ -91,7 +89,7 @@ impl<'t> Editor<'t> {
         Self { lines: text.split_inclusive('\n').collect(), end, key, groups }
     }
 
-    /// Texts with the entries in all places where they may belong.
+    /// Returns one candidate text for each possible insertion point.
     fn candidates(&self, source: &ParsedFile) -> Vec<String> {
         let (spec, list) = (YamlPath::of("spec"), YamlPath::of("spec").key(self.key));
         let last = (0..).take_while(|index| source.has(&list.index(*index))).last();
@@ -100,7 +98,7 @@ impl<'t> Editor<'t> {
         }
         let listed = source.locate(&list).filter(|at| self.rest(*at, self.key).is_some());
         match listed {
-            // An empty list, or nothing behind the key.
+            // An empty list, or a key without a value.
             Some(at) => self.below_key(at).into_iter().chain(self.in_brackets(Some(at), self.key)).collect(),
             None => {
                 let at = source.locate(&spec);
@@ -109,7 +107,7 @@ impl<'t> Editor<'t> {
         }
     }
 
-    /// As the next items of a list with dashes.
+    /// Appends the entries to a block list.
     fn after_item(&self, item: Position) -> Option<String> {
         let first = item.line.checked_sub(1)?;
         let dash = (0..=first)
@@ -119,7 +117,7 @@ impl<'t> Editor<'t> {
         Some(self.with_lines(self.end_of(first, indent), &self.items(indent)))
     }
 
-    /// As a list with dashes below a key that has none yet: `images: []`.
+    /// Inserts a block list below a key that has no items yet: `images: []`.
     fn below_key(&self, key: Position) -> Option<String> {
         let at = key.line.checked_sub(1)?;
         let (line, rest) = (self.lines.get(at)?, self.rest(key, self.key)?);
@@ -131,7 +129,7 @@ impl<'t> Editor<'t> {
         Some(format!("{}{key_line}{items}{}", self.lines.get(..at)?.concat(), self.lines.get(at + 1..)?.concat()))
     }
 
-    /// At the beginning of a list in brackets.
+    /// Inserts the entries at the start of a flow list.
     fn in_brackets(&self, key: Option<Position>, name: &str) -> Option<String> {
         let key = key?;
         let rest = self.rest(key, name)?;
@@ -139,7 +137,7 @@ impl<'t> Editor<'t> {
         self.at_opening(key, inner, &self.entries().join(", "))
     }
 
-    /// As a new key at the end of `spec`.
+    /// Adds a new key at the end of `spec`.
     fn new_key(&self, spec: Position) -> Option<String> {
         let at = spec.line.checked_sub(1)?;
         let outer = indentation(self.lines.get(at)?);
@@ -148,14 +146,14 @@ impl<'t> Editor<'t> {
         Some(self.with_lines(self.end_of(at, outer), &lines))
     }
 
-    /// The text with the new entries, where `spec` stands in braces.
+    /// Inserts the entries into a `spec` that is a flow mapping.
     fn in_braces(&self, spec: Option<Position>) -> Option<String> {
         let spec = spec?;
         let inner = self.rest(spec, "spec")?.trim_start().strip_prefix('{')?;
         self.at_opening(spec, inner, &format!("{}: [{}]", self.key, self.entries().join(", ")))
     }
 
-    /// With something behind an opening bracket; `inner` is what follows that in its line.
+    /// Inserts `new` after an opening bracket. `inner` is the rest of that line.
     fn at_opening(&self, key: Position, inner: &str, new: &str) -> Option<String> {
         let at = key.line.checked_sub(1)?;
         let line = self.lines.get(at)?;
@@ -172,7 +170,7 @@ impl<'t> Editor<'t> {
         ))
     }
 
-    /// What follows a key and its colon in its line.
+    /// Returns the rest of the line after a key and its colon.
     fn rest(&self, key: Position, name: &str) -> Option<&'t str> {
         let line = self.lines.get(key.line.checked_sub(1)?)?;
         let start = line.char_indices().nth(key.column.checked_sub(1)?)?.0;
@@ -180,7 +178,7 @@ impl<'t> Editor<'t> {
         rest.trim_start_matches(['"', '\'']).trim_start().strip_prefix(':')
     }
 
-    /// The line behind what begins in a line and is indented further than this.
+    /// Returns the index of the line after the block that starts at `first` and is indented deeper than `indent`.
     fn end_of(&self, first: usize, indent: usize) -> usize {
         let mut end = first + 1;
         for (at, line) in self.lines.iter().enumerate().skip(first + 1) {
@@ -196,7 +194,7 @@ impl<'t> Editor<'t> {
     fn with_lines(&self, at: usize, new: &str) -> String {
         let (before, behind) = self.lines.split_at(at.min(self.lines.len()));
         let before = before.concat();
-        // The last line of a file may lack its end.
+        // The last line of a file may have no line break.
         let end = if before.ends_with('\n') { "" } else { self.end };
         format!("{before}{end}{new}{}", behind.concat())
     }
@@ -217,7 +215,7 @@ impl<'t> Editor<'t> {
     }
 }
 
-/// Blanks before the first letter.
+/// Returns the number of leading spaces.
 fn indentation(line: &str) -> usize {
     line.len() - line.trim_start_matches(' ').len()
 }
@@ -226,7 +224,7 @@ fn says_something(line: &str) -> bool {
     !line.trim().is_empty() && !line.trim_start().starts_with('#')
 }
 
-/// A registry that is named by its IPv6 address begins with a bracket.
+/// Quotes an entry that starts with a bracket, as a registry's IPv6 address does.
 fn written(entry: &str) -> String {
     if entry.starts_with('[') { format!("\"{entry}\"") } else { entry.to_owned() }
 }
@@ -280,7 +278,7 @@ mod tests {
 
           release: 3 # the third
         "#);
-        // At the depth of its key, and without an end of the last line.
+        // Items at the indentation of their key, and no final line break.
         insta::assert_snapshot!(edited("spec:\n  images:\n  - a:1"), @r#"
         spec:
           images:
@@ -358,7 +356,7 @@ mod tests {
             text.replace("\r\n", "").chars().all(|letter| letter != '\n') && text.contains("x/b:1\r\n  release"),
             "{text:?}"
         );
-        // The list belongs to another field too.
+        // The list is shared with another field through an alias.
         assert_eq!(edited("spec:\n  x: &a [a:1]\n  images: *a\n"), InsertError::Form("images").to_string());
         assert_eq!(edited("spec: ["), InsertError::Unreadable.to_string());
     }

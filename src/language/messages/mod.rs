@@ -1,8 +1,8 @@
-//! Errors, hints, warnings and findings in Chinese: data in `manifests/text/messages.zh.yaml`.
+//! Chinese errors, hints, warnings and findings, loaded from `manifests/text/messages.zh.yaml`.
 //!
-//! They are made in English, for journals, logs and JSON, and written in Chinese where a person reads them. The catalogue has the
-//! template of each: [`message`] finds the one that a finished sentence was made from, and puts its values into the Chinese text.
-//! Names, paths and what programs said stay as they are. A sentence without a Chinese text stays English.
+//! Messages are created in English for journals, logs and JSON, and translated for display. [`message`] finds the template that a formatted
+//! message came from, and inserts its values into the Chinese text. Names, paths and command output stay unchanged. A message without a
+//! translation stays English.
 
 mod template;
 #[cfg(test)]
@@ -20,22 +20,22 @@ use super::Language;
 use template::{MessageTemplate, are_names};
 
 const TEXT: &str = include_str!("../../../manifests/text/messages.zh.yaml");
-/// So deep may sentences be inside others.
+/// Maximum nesting depth of messages.
 const DEEPEST: usize = 6;
-/// A longer line is no sentence.
+/// Longer lines are not translated.
 const LONGEST: usize = 8 << 10;
-/// In so many places a line is taken apart.
+/// Maximum number of positions at which a line is split.
 const MOST_PARTS: usize = 8;
 
 /// English templates and their Chinese texts.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct MessageCatalogue {
-    /// What stands in the code.
+    /// Messages that appear literally in the code.
     messages: BTreeMap<String, String>,
-    /// Whole sentences that the code puts together from pieces.
+    /// Whole messages that the code assembles from pieces.
     composed: BTreeMap<String, String>,
-    /// What is done on hosts, as plans name it.
+    /// Titles of the actions on hosts, as shown in plans.
     parts: BTreeMap<String, String>,
     /// Headings and cells of tables.
     words: BTreeMap<String, String>,
@@ -43,12 +43,12 @@ struct MessageCatalogue {
     texts: BTreeMap<String, String>,
 }
 
-/// The catalogue, ready to search.
+/// The catalogue, indexed for searching.
 struct Messages {
     whole: HashMap<String, String>,
-    /// English and Chinese, those with the most letters of their own first.
+    /// English and Chinese templates, those with the most literal text first.
     templates: Vec<(MessageTemplate, MessageTemplate)>,
-    /// Finds the templates whose longest piece is in a text.
+    /// Finds the templates whose longest literal occurs in a text.
     signs: AhoCorasick,
     words: BTreeMap<String, String>,
     texts: BTreeMap<String, String>,
@@ -61,17 +61,17 @@ pub fn translated(language: Language, template: &str, values: &[(&str, &dyn Disp
     Some(translation.fill(|name, _| value(name).unwrap_or_default()))
 }
 
-/// A finished sentence in the language that is spoken. Lines and the parts of a chain of causes are sentences of their own.
+/// Translates a formatted message into the current language. Each line, and each cause in an error chain, is translated separately.
 pub fn message(text: &str) -> Cow<'_, str> {
     message_in(Language::spoken(), text)
 }
 
-/// The same for a heading or a cell of a table.
+/// Translates a table heading or cell into the current language.
 pub fn word(text: &str) -> Cow<'_, str> {
     word_in(Language::spoken(), text)
 }
 
-/// The same for a page, whose language need not be that of the terminal.
+/// Like [`word`], for a page, whose language may differ from the terminal's.
 pub fn word_in(language: Language, text: &str) -> Cow<'_, str> {
     match texts_in(language).and_then(|messages| messages.words.get(text)) {
         Some(word) => Cow::Borrowed(word),
@@ -79,7 +79,7 @@ pub fn word_in(language: Language, text: &str) -> Cow<'_, str> {
     }
 }
 
-/// The same in this language.
+/// Like [`message`], for the given language.
 pub fn message_in(language: Language, text: &str) -> Cow<'_, str> {
     texts_in(language).and_then(|messages| messages.lines(text, 0)).map_or(Cow::Borrowed(text), Cow::Owned)
 }
@@ -123,12 +123,12 @@ impl Messages {
         }
         templates.sort_by_key(|(english, _)| std::cmp::Reverse((english.letters, english.sign().map_or(0, str::len))));
         let signs = AhoCorasick::new(templates.iter().filter_map(|(english, _)| english.sign())).ok()?;
-        // Each template has one sign, so their numbers are the same.
+        // Each template has exactly one pattern, so their indices match.
         let MessageCatalogue { words, texts, .. } = catalogue;
         (signs.patterns_len() == templates.len()).then_some(Self { whole, templates, signs, words, texts })
     }
 
-    /// A text line by line; `None` where nothing of it has a Chinese text, here and below.
+    /// Translates a text line by line. Like the methods below, returns `None` if nothing has a translation.
     fn lines(&self, text: &str, depth: usize) -> Option<String> {
         if !text.contains('\n') {
             return self.line(text, depth);
@@ -139,7 +139,7 @@ impl Messages {
         let mut changed = false;
         let mut line = |line: &str| {
             let own = line.trim_start();
-            // What a program said.
+            // Quoted command output is not translated.
             let chinese = if own.starts_with("| ") { None } else { self.line(own, depth) };
             changed |= chinese.is_some();
             format!("{}{}", &line[..line.len() - own.len()], chinese.as_deref().unwrap_or(own))
@@ -148,12 +148,12 @@ impl Messages {
         changed.then(|| lines.join("\n"))
     }
 
-    /// A sentence, or several with a colon or a semicolon between them.
+    /// Translates one message, or several separated by colons or semicolons.
     fn line(&self, text: &str, depth: usize) -> Option<String> {
         if depth > DEEPEST || text.len() > LONGEST || text.is_empty() {
             return None;
         }
-        // `swap is on [swap]`: the name of a check stays as it is typed.
+        // `swap is on [swap]`: the name of a check is not translated.
         if let Some((head, check)) = text.strip_suffix(']').and_then(|text| text.rsplit_once(" ["))
             && check.bytes().all(|letter| letter.is_ascii_lowercase() || letter == b'-')
         {
@@ -187,8 +187,8 @@ impl Messages {
         None
     }
 
-    /// What is said of a thing that is named before it, or has a remark behind it: `/etc/hosts cannot be read`, `line 3 is missing`,
-    /// `image nginx (addon shop)`.
+    /// Translates a message that starts with a name or ends with a remark: `/etc/hosts cannot be read`, `line 3 is missing`, `image nginx
+    /// (addon shop)`.
     fn about(&self, text: &str, depth: usize) -> Option<String> {
         if let Some((head, remark)) = text.strip_suffix(')').and_then(|text| text.rsplit_once(" (")) {
             let (head, remark) =

@@ -1,13 +1,13 @@
-//! Texts with places for values, written as `format!` takes them, and read backwards: from the finished text to its values.
+//! Templates with `format!`-style placeholders, which can also be matched against a formatted text to recover its values.
 
-/// A text with fewer letters of its own than this could be anybody's: its places then hold names and numbers, and no sentences.
+/// A template with fewer literal letters than this is ambiguous, so its placeholders match only names and numbers, not sentences.
 const TELLING: usize = 13;
 
-/// A text with places.
+/// A text with placeholders.
 #[derive(Debug)]
 pub struct MessageTemplate {
     pieces: Vec<TemplatePiece>,
-    /// Letters that are not in places.
+    /// Number of letters outside placeholders.
     pub letters: usize,
 }
 
@@ -16,13 +16,13 @@ enum TemplatePiece {
     Text(String),
     Place {
         name: String,
-        /// `{said!}`: the value stays as it is, as the output of a program does.
+        /// `{said!}`: the value is not translated, such as command output.
         kept: bool,
     },
 }
 
 impl MessageTemplate {
-    /// Reads `cannot read {} of {path:?}`. A place without a name has its number.
+    /// Parses a template such as `cannot read {} of {path:?}`. An unnamed placeholder is named by its index.
     pub fn new(text: &str) -> Self {
         let (mut pieces, mut own, mut count) = (Vec::new(), String::new(), 0);
         let mut rest = text;
@@ -31,7 +31,7 @@ impl MessageTemplate {
             let (brace, after) = rest[at..].split_at(1);
             let place = after.split_once('}').filter(|_| brace == "{" && !after.starts_with('{'));
             let Some((place, after)) = place else {
-                // A brace that is meant stands twice.
+                // A literal brace is doubled.
                 own.push_str(brace);
                 rest = after.strip_prefix(brace).unwrap_or(after);
                 continue;
@@ -55,7 +55,7 @@ impl MessageTemplate {
         Self { pieces, letters }
     }
 
-    /// The text, where there are no places in it.
+    /// Returns the text if it has no placeholders.
     pub fn whole(&self) -> Option<&str> {
         match self.pieces.as_slice() {
             [TemplatePiece::Text(text)] => Some(text),
@@ -63,12 +63,12 @@ impl MessageTemplate {
         }
     }
 
-    /// The longest piece between places: a text without it was not made from this template.
+    /// Returns the longest literal. A text without it cannot match this template.
     pub fn sign(&self) -> Option<&str> {
         self.pieces.iter().filter_map(TemplatePiece::text).max_by_key(|text| text.len())
     }
 
-    /// Names of the places.
+    /// Returns the names of the placeholders.
     #[cfg(test)]
     pub fn names(&self) -> impl Iterator<Item = &str> {
         self.pieces.iter().filter_map(|piece| match piece {
@@ -77,7 +77,7 @@ impl MessageTemplate {
         })
     }
 
-    /// The values in a finished text; `None` for a text that was not made from this template.
+    /// Extracts the values from a formatted text. `None` if the text does not match this template.
     pub fn values<'a>(&'a self, text: &'a str) -> Option<Vec<(&'a str, &'a str)>> {
         let (mut rest, mut values) = (text, Vec::new());
         for (at, piece) in self.pieces.iter().enumerate() {
@@ -86,12 +86,12 @@ impl MessageTemplate {
                     rest = rest.strip_prefix(own.as_str())?;
                     continue;
                 }
-                // It ended the value before it.
+                // Already consumed as the end of the previous value.
                 TemplatePiece::Text(_) => continue,
                 TemplatePiece::Place { name, .. } => name.as_str(),
             };
             let follows_place = at > 0 && self.pieces[at - 1].text().is_none();
-            // Of places side by side the first has everything: nobody can tell where it ends.
+            // With adjacent placeholders the boundary is ambiguous, so the first takes everything.
             let ending =
                 self.pieces[at..].iter().enumerate().find_map(|(more, piece)| Some((at + more, piece.text()?)));
             let value = match ending {
@@ -116,7 +116,7 @@ impl MessageTemplate {
         rest.is_empty().then_some(values)
     }
 
-    /// Whether the place with this number can have had such a value.
+    /// Whether the placeholder at this index can match the value.
     fn may_hold(&self, at: usize, value: &str) -> bool {
         let before = at.checked_sub(1).and_then(|before| self.pieces[before].text()).unwrap_or_default();
         let after = self.pieces.get(at + 1).and_then(TemplatePiece::text).unwrap_or_default();
@@ -124,7 +124,7 @@ impl MessageTemplate {
             before.ends_with(": ") || after.starts_with(": ") || before.contains('"') && after.starts_with('"');
         let is_quoted = value.len() > 1 && value.starts_with('"') && value.ends_with('"');
         let amount = value.starts_with(|first: char| first.is_ascii_digit()) && value.split(' ').count() == 2;
-        // `node1: …` is put before a sentence by others.
+        // Callers add prefixes such as `node1: ` to a message.
         let is_told_of = at == 0 && value.split_once(": ").is_some_and(|(names, _)| are_names(names));
         let has_room =
             self.letters >= TELLING || is_apart || is_quoted || amount || value.is_empty() || are_names(value);
@@ -135,7 +135,7 @@ impl MessageTemplate {
         self.pieces.iter().filter_map(TemplatePiece::text).any(|text| text.contains('\n'))
     }
 
-    /// The text with values in its places. Between Chinese and Latin letters there is a space, and none between Chinese ones.
+    /// Fills in the placeholders. Puts a space between Chinese and Latin characters, and none between Chinese ones.
     pub fn fill(&self, value: impl Fn(&str, bool) -> String) -> String {
         let mut out = String::new();
         for piece in &self.pieces {
@@ -157,7 +157,7 @@ impl TemplatePiece {
     }
 }
 
-/// `node1`, or `node1, node2`.
+/// Whether the text is a list of names: `node1`, or `node1, node2`.
 pub fn are_names(text: &str) -> bool {
     text.split(", ").all(|name| !name.is_empty() && !name.contains(char::is_whitespace))
 }

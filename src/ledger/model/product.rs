@@ -12,7 +12,7 @@ pub const VERSIONS: usize = 5;
 #[derive(Clone, Copy, Debug)]
 pub struct Traits {
     pub back: Option<Back>,
-    /// The data version that it needs.
+    /// The required data version.
     pub level: u32,
     pub engine: u32,
     pub has_backup: bool,
@@ -21,9 +21,9 @@ pub struct Traits {
 
 pub struct Product {
     pub traits: Vec<Traits>,
-    /// Whether the vendor writes `dataVersion`. If not, `upgradesFrom` forbids skipping a version.
+    /// Whether the vendor sets `dataVersion`. If not, `upgradesFrom` forbids skipping a version.
     numbered: bool,
-    /// Each with both passwords.
+    /// Each version, once per password.
     versions: Vec<[Arc<Version>; 2]>,
 }
 

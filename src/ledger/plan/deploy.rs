@@ -15,7 +15,7 @@ use crate::ledger::{
 pub struct DeployOptions {
     pub allow_downgrade: bool,
     pub skip_backup: bool,
-    /// Secret settings whose new value the store has already.
+    /// Secret settings whose new value the store already has.
     pub applied_secrets: Vec<String>,
 }
 
@@ -161,12 +161,12 @@ fn install(draft: &mut Draft<'_>, role: Role, wanted: &[ReleaseDigest]) {
     }
 }
 
-/// The backups of a deployment.
+/// The backups that a deployment takes.
 #[derive(Default)]
 struct Backups {
-    /// With the stores as they are.
+    /// Taken before the stores change.
     early: Vec<BackupPart>,
-    /// After the stores have changed: of new stores, and of those that did not run before.
+    /// Taken after the stores change: new stores, and those that were not running before.
     late: Vec<BackupPart>,
 }
 
@@ -196,13 +196,13 @@ impl Backups {
         Self { early, late }
     }
 
-    /// The one that a rollback restores.
+    /// Returns the backup that a rollback restores.
     fn last(&self) -> Option<&[BackupPart]> {
         [&self.late, &self.early].into_iter().find(|parts| !parts.is_empty()).map(Vec::as_slice)
     }
 }
 
-/// The vendor's rule, or a stricter one where its conditions are not met at this site.
+/// Returns the vendor's rule, or a stricter one if this site does not meet its conditions.
 fn rollback_rule(ledger: &Ledger, version: &Version, backups: &Backups) -> Back {
     let candidate = ledger.candidate.as_ref();
     let started = candidate.and_then(|candidate| candidate.migration.as_ref());
@@ -211,7 +211,7 @@ fn rollback_rule(ledger: &Ledger, version: &Version, backups: &Backups) -> Back 
     let levels =
         deployed.into_iter().chain(before.version.as_ref().and_then(|found| found.level)).min().zip(version.level());
     let own = match version.back().unwrap_or(Back::Compatible) {
-        // These two are promises about the data version right before.
+        // These two rules apply only to the immediately preceding data version.
         Back::Compatible | Back::Command if levels.is_some_and(|(from, to)| to.saturating_sub(from) > 1) => {
             Back::Restore
         }

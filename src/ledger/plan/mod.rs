@@ -101,7 +101,7 @@ pub fn remove(ledger: &Ledger, data: bool) -> Result<Plan, Refusal> {
     Ok(draft.finish(if data { Goal::RemoveData } else { Goal::Remove }, None))
 }
 
-/// What follows a failed attempt without another question; `None` where a person must decide.
+/// Plans the automatic recovery from a failed attempt. `None` if the operator must decide.
 pub(super) fn recover(ledger: &Ledger, observed: &Observed, failed: Goal) -> Option<Result<Plan, Refusal>> {
     let untouched = ledger.candidate.is_none() && observed.lost_claims.is_empty();
     match (failed, &ledger.pending) {
@@ -188,7 +188,7 @@ fn secret_changes(ledger: &Ledger, version: &Arc<Version>, applied: &[String]) -
     Ok(changes)
 }
 
-/// A plan that is being written.
+/// A plan under construction.
 struct Draft<'a> {
     ledger: &'a Ledger,
     actions: Vec<Action>,

@@ -93,7 +93,7 @@ fn refuse_uncovered(ledger: &Ledger, backup: &Backup) -> Result<(), Refusal> {
     uncovered.map_or(Ok(()), |part| Err(Refusal::NotCovered { part: part.clone() }))
 }
 
-/// How the data becomes what `target` can use; without a target, what it was before `subject`.
+/// Decides how to make the data usable by `target`. Without a target, returns it to its state before `subject`.
 fn undo_migration(ledger: &Ledger, subject: &Deployment, target: Option<&Deployment>) -> Result<DataStep, Refusal> {
     let (version, migration) = (subject.version.name().to_owned(), subject.migration.as_ref());
     let migration = match target.map(|target| &target.version) {
@@ -132,7 +132,7 @@ fn undo_migration(ledger: &Ledger, subject: &Deployment, target: Option<&Deploym
     }
 }
 
-/// The actions up to and including the change of the data.
+/// Adds the actions up to and including the change of the data.
 fn replace_data(draft: &mut Draft<'_>, observed: &Observed, goal: Goal, data: DataStep) {
     let ledger = draft.ledger;
     let reopens = goal == Goal::Rollback && ledger.candidate.is_none() && !undoes_restore(ledger);

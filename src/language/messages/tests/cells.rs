@@ -1,4 +1,4 @@
-//! Whether headings and cells of tables have a Chinese text.
+//! Checks that table headings and cells have a Chinese text.
 
 use std::fs;
 use std::path::Path;
@@ -7,9 +7,9 @@ use regex::Regex;
 
 use super::*;
 
-/// Words that stay as they are, and texts of `src/ui` that are no cells.
+/// Words that stay untranslated, and strings in `src/ui` that are not cells.
 const KEPT: &[&str] = &[
-    // As Helm, Kubernetes and etcd name them in Chinese too.
+    // Helm, Kubernetes and etcd use these names in Chinese too.
     "addon",
     "chart",
     "follower",
@@ -38,7 +38,7 @@ fn every_cell_has_a_chinese_text() {
     assert!(stale.is_empty(), "KEPT has these for nothing: {stale:?}");
 }
 
-/// The words of the code that stand in one language alone.
+/// Collects the words that the code has in only one language.
 fn collect(folder: &Path, texts: &mut Vec<String>) {
     let regex = |text: &str| Regex::new(text).unwrap();
     let (both, literal) =

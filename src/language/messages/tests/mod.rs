@@ -1,4 +1,4 @@
-//! Whether all messages have a Chinese text, and how whole errors read.
+//! Checks that all messages have a Chinese text, and how whole errors are translated.
 
 mod cells;
 mod parts;
@@ -9,9 +9,9 @@ use std::collections::BTreeSet;
 
 use super::*;
 
-/// Texts that the search takes for messages. They stay English, or have Chinese texts elsewhere.
+/// Strings that the scan mistakes for messages. They stay English, or are translated elsewhere.
 const ENGLISH: &[&str] = &[
-    // Programs and files have these words.
+    // Fixed strings of tools and file formats.
     "-----BEGIN CERTIFICATE-----\n{}\n-----END CERTIFICATE-----\n",
     "-----BEGIN SSH SIGNATURE-----",
     "-----END SSH SIGNATURE-----",
@@ -121,7 +121,7 @@ const ENGLISH: &[&str] = &[
     "refused: {}. Instead: {}",
     "repository and tag",
     "{file}: spec.artifact.trustedKeys",
-    // Words that programs say, by which a failure is recognised.
+    // Command output that identifies a failure.
     "another kk has been at work",
     "dial tcp",
     " is invalid",
@@ -189,7 +189,7 @@ const ENGLISH: &[&str] = &[
     "continue     kk create cluster {}\n",
     "site       {}\ndigest     {}\n{:<10} {}\n\n{}",
     "{} carries all of them",
-    // What Docker is told.
+    // Responses to Docker.
     "Basic realm=\"docker\"",
     "Basic {}",
     "GET, HEAD",
@@ -209,7 +209,7 @@ fn messages() -> Messages {
     Messages::new(MessageCatalogue::built_in().unwrap()).unwrap()
 }
 
-/// The text in Chinese, or as it is.
+/// Returns the Chinese translation, or the text unchanged.
 fn told(text: &str) -> String {
     messages().lines(text, 0).unwrap_or_else(|| text.to_owned())
 }
@@ -315,7 +315,7 @@ fn values_stay_as_they_are() {
         ("the lock /home/李/{0}.lock cannot be read", "无法读取锁文件 /home/李/{0}.lock"),
         ("the manifest  a  b.yaml cannot be read", "无法读取清单  a  b.yaml"),
         ("it is not a lock", "it is not a lock"),
-        // What sudo said is not ours, even where it could be.
+        // sudo's output is not translated, even if it matches one of our messages.
         ("sudo did not run a shell for ann: it is not connected", "sudo 没有为 ann 启动 shell：it is not connected"),
         ("node1: it is not connected", "node1: 未连接"),
         ("", ""),
@@ -327,7 +327,7 @@ fn values_stay_as_they_are() {
     }
 }
 
-/// Whatever hosts, registries and files say gets here.
+/// Arbitrary output of hosts, registries and files reaches the translator.
 #[test]
 fn no_text_is_too_odd() {
     let messages = messages();
@@ -354,7 +354,7 @@ fn every_chinese_text_has_the_places_of_the_english_one() {
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 
-/// An export says what to know before an addon is delivered, and `kk addon catalogue` what each is for.
+/// An export prints notes on each addon before delivery, and `kk addon catalogue` prints its purpose.
 #[test]
 fn every_addon_is_described_in_chinese() {
     let messages = messages();

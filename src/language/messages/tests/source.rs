@@ -1,4 +1,4 @@
-//! Finds the texts of the code that people read.
+//! Finds the user-facing strings in the source code.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -6,7 +6,7 @@ use std::path::Path;
 
 use regex::Regex;
 
-/// Files whose texts are no messages.
+/// Files whose strings are not messages.
 const PASSED_OVER: &[&str] = &[
     // Their texts are in other sections.
     "src/language",
@@ -16,7 +16,7 @@ const PASSED_OVER: &[&str] = &[
     "src/install/monitoring/alerts.rs",
     "src/jobs/create/manifest/draft.rs",
     "src/jobs/support_bundle/mod.rs",
-    // Programs read these.
+    // Machine-readable strings.
     "src/jobs/web_ui/model.rs",
     "src/jobs/web_ui/next.rs",
     "src/bundle/frame",
@@ -28,7 +28,7 @@ const PASSED_OVER: &[&str] = &[
     "src/peer/script.rs",
     "src/redact",
     "src/run/command.rs",
-    // The reference is made from them.
+    // Sources of the generated reference.
     "src/cluster/kubekey.rs",
     "src/error.rs",
     // Tests.
@@ -38,8 +38,8 @@ const PASSED_OVER: &[&str] = &[
     "src/run/scale.rs",
 ];
 
-/// What stands before a text that is no message: titles, which have Chinese texts by their names; pieces, which are whole only in
-/// the section `composed`; results of commands; what programs read.
+/// Matches the code before a string that is not a message: titles (translated by name), fragments (complete only in the section
+/// `composed`), command results, and machine-readable text.
 const NO_MESSAGE: &str = r#"(?x)(
     (stage|phase|race|Step::new|followed|elsewhere|draft\.image)\(\s?(format!\()?"[^"]*"\)?,
   | title(:|\s=)(\sif\s[^"]*)?
@@ -53,13 +53,13 @@ const NO_MESSAGE: &str = r#"(?x)(
   | has\(&\[[^\]]*
 )\s?&?$"#;
 
-/// Commands for hosts.
+/// Matches shell commands for hosts.
 const COMMAND: &str = r"[$\\]|\n[a-z{]|'%s|/bin/sh|(^| )-[a-z-]+ .* -|^(flock|rm|env) ";
 
-/// What a sentence of `src/install` looks like, which is full of commands and titles.
+/// Matches a sentence in `src/install`, which is full of commands and titles.
 const SENTENCE: &str = r"^([^\n]*\.|[a-z{`][^/$|<>\n]* [^/$|<>\n]* [^/$|<>\n]*)$";
 
-/// Templates with so few letters cannot be told from other texts.
+/// Templates with so few letters cannot be distinguished from other texts.
 pub const FEW: usize = 5;
 
 /// Every template, with the file that it is first found in.
@@ -99,7 +99,7 @@ impl Rules {
     fn new() -> Self {
         let regex = |text: &str| Regex::new(text).unwrap();
         Self {
-            // Comments and characters are passed over; the first group is a string.
+            // Skips comments and character literals; the first group is a string.
             token: regex(r##"(?s)//[^\n]*|r"[^"]*"|r#".*?"#|"((?:[^"\\]|\\.)*)"|'(?:[^'\\\n]|\\[^'\n]+)'|'\\''"##),
             no_message: regex(NO_MESSAGE),
             command: regex(COMMAND),
@@ -142,7 +142,7 @@ impl Rules {
     }
 }
 
-/// The text of a literal.
+/// Unescapes a string literal.
 fn unescaped(literal: &str) -> String {
     let mut out = String::new();
     let mut rest = literal;
@@ -151,7 +151,7 @@ fn unescaped(literal: &str) -> String {
         let letter = escape.chars().next().unwrap_or_default();
         rest = &escape[letter.len_utf8()..];
         match letter {
-            // The line goes on.
+            // Line continuation.
             '\n' => rest = rest.trim_start(),
             'n' => out.push('\n'),
             't' => out.push('\t'),
@@ -161,7 +161,7 @@ fn unescaped(literal: &str) -> String {
     out + rest
 }
 
-/// All code that is no test.
+/// Collects all non-test code.
 pub fn collect(folder: &Path, except: &[&str], files: &mut Vec<(String, String)>) {
     for entry in fs::read_dir(folder).unwrap() {
         let path = entry.unwrap().path();

@@ -1,4 +1,4 @@
-//! Whether `kk status`, `kk report` and `kk ui` say in Chinese what hosts say of themselves.
+//! Checks that `kk status`, `kk report` and `kk ui` translate the status that hosts report.
 
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
@@ -9,7 +9,7 @@ use crate::install::status::parse;
 use crate::plan::expiry::{CertificateValidity, Expiry, OwnCertificate, expiry};
 use crate::plan::status::{HostStatus, status};
 
-/// What `kk` asks of a host, and all kinds of answers to it.
+/// The queries that `kk` sends to a host, with every kind of response.
 const ASKED: &str = "kk_unit active
 kk_unit inactive
 kk_unit failed
@@ -58,7 +58,7 @@ fn program(folder: &Path, name: &str, text: &str) {
     std::fs::set_permissions(path, std::fs::Permissions::from_mode(0o755)).unwrap();
 }
 
-/// Two words of English prose that stand side by side.
+/// Whether the text has two adjacent words of English prose.
 fn is_english(text: &str) -> bool {
     regex::Regex::new(r"(^|[^-/.\w])[a-z]+ [a-z]+\b").unwrap().is_match(text)
 }
@@ -130,7 +130,7 @@ fn certificates_are_told_of_in_chinese() {
     assert!(!is_english(&all) && !is_english(&unreadable), "{all}");
 }
 
-/// What pages show of other commands.
+/// Output of other commands, as shown in the documentation.
 #[test]
 fn samples_of_pages_are_what_kk_says() {
     let lines = [
@@ -151,7 +151,7 @@ fn samples_of_pages_are_what_kk_says() {
     }
 }
 
-/// What an error says of a cluster that is not healthy.
+/// The error for an unhealthy cluster.
 #[test]
 fn what_is_wrong_with_a_cluster_is_told_in_chinese() {
     let lines = [

@@ -29,7 +29,7 @@ impl Cluster {
         self.require(foreign, "4: another owner's release was changed");
     }
 
-    /// Pods, ledger and database agree.
+    /// Checks that pods, ledger and database agree.
     pub fn check_running(&mut self) {
         let Some(version) = self.ledger.running().map(|running| running.version.clone()) else { return };
         let wanted = revision_of(&version.fingerprint);
@@ -39,7 +39,7 @@ impl Cluster {
         self.require(self.volume.is_some_and(|(_, accepted)| accepted == wanted.1), "6: the services are locked out");
     }
 
-    /// After a plan has succeeded. `rows`: those in the store before it.
+    /// Checks a plan's guarantees after it succeeded. `rows` are the store's rows before the plan.
     pub fn check_promises(&mut self, plan: &Plan, rows: u64) {
         match plan.goal {
             Goal::Deploy | Goal::Rollback | Goal::Restore if plan.version.is_some() => self.check_running(),
@@ -51,7 +51,7 @@ impl Cluster {
         }
     }
 
-    /// Invariant 3, where the vendor names a backup.
+    /// Checks invariant 3 if the vendor defines a backup.
     pub(super) fn require_backup(&mut self, plan: &Plan, since: i64, invariant: &str) {
         let named = plan.version.as_ref().is_some_and(|version| !version.dumps.is_empty());
         if named && plan.goal == Goal::Deploy && self.content.rows != 0 {

@@ -13,7 +13,7 @@ use crate::ledger::{
     Purpose, Role,
 };
 
-/// What is wrong with the version that is deployed.
+/// The defect of the deployed version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Flaw {
     None,
@@ -30,7 +30,7 @@ enum Fault {
     Error,
     /// The call fails after half of its effect.
     HalfError,
-    /// kk is killed, or the answer is lost: before, during or after the effect.
+    /// kk is killed, or the response is lost: before, during or after the effect.
     LostBefore,
     LostDuring,
     LostAfter,
@@ -66,7 +66,7 @@ impl Release {
 
 struct SimulatedJob {
     name: String,
-    /// The level that it brings the data to.
+    /// The data version that it migrates to.
     level: u32,
     succeeded: bool,
 }
@@ -75,7 +75,7 @@ pub struct Cluster {
     pub random: Random,
     pub product: Arc<Product>,
     pub ledger: Ledger,
-    /// One in so many calls has a fault.
+    /// On average, one in this many calls has a fault.
     pub fault_rate: usize,
     pub flaw: Flaw,
     pub had_fault: bool,
@@ -83,7 +83,7 @@ pub struct Cluster {
     pub violation: Option<(String, i64)>,
     pub trace: Vec<String>,
     pub restores: u64,
-    /// The newest version that has been installed on the volume. People do not deploy an older one over it.
+    /// The newest version that has been installed on the volume. Operators do not deploy an older one over it.
     pub newest: usize,
     tracing: bool,
     killed: bool,
@@ -96,7 +96,7 @@ pub struct Cluster {
     /// The command of an interrupted restore still runs in the store's pod.
     orphan: bool,
     files: BTreeMap<String, Content>,
-    /// Rows and files that were acknowledged and that nobody agreed to lose.
+    /// Acknowledged rows and files whose loss the operator has not accepted.
     acknowledged: u64,
     written: u32,
     /// The time of the last backup of the database, and of the last write that a backup must contain.
@@ -151,7 +151,7 @@ impl Cluster {
         }
     }
 
-    /// Between commands: a Job may finish, a store may get over its flaw, and people write.
+    /// Simulates the time between commands: a Job may finish, a store may recover, and users write.
     pub fn live(&mut self) {
         if self.random.one_in(2) {
             self.finish_job();
@@ -160,7 +160,7 @@ impl Cluster {
             self.heal();
         }
         let writes = self.services().next().is_some();
-        // A person with a SQL client needs no service. The guide says not to write during an unfinished restore.
+        // A user with a SQL client needs no service. The guide says not to write during an unfinished restore.
         let by_hand = self.ledger.data.exists && self.ledger.data.damaged.is_empty() && self.job.is_none();
         if self.store_runs() && (writes || by_hand) {
             self.content.rows |= 1 << self.written;
@@ -226,7 +226,7 @@ impl Cluster {
             _ => return Fault::None,
         };
         self.had_fault = true;
-        // After a lost answer kk is still alive, and must stop by itself.
+        // After a lost response kk is still running, and must stop by itself.
         self.killed = !matches!(fault, Fault::Error | Fault::HalfError) && self.random.one_in(2);
         fault
     }
