@@ -1,6 +1,6 @@
-//! The least rate of a transfer: a side that sends or takes hardly any bytes is given up.
+//! Minimum transfer rate: a transfer fails if the other side sends or receives too slowly.
 //!
-//! A limit for silence alone is not enough: one byte now and then keeps a connection open for ever.
+//! An idle timeout is not enough, because an occasional byte keeps a connection open forever.
 
 use std::time::Duration;
 
@@ -8,7 +8,7 @@ use tokio::time::Instant;
 
 use crate::quantity::bytes;
 
-/// What must move for a transfer to go on: so many bytes in each `window` of waiting for the other side.
+/// The minimum rate: `bytes` in each `window` of time spent waiting for the other side.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LeastRate {
     pub bytes: u64,
@@ -16,9 +16,9 @@ pub struct LeastRate {
 }
 
 impl LeastRate {
-    /// Bytes that must move in each window: about 1 KiB a second, which a slow line shared by a dozen downloads still gives.
+    /// Bytes required in each window: about 1 KiB/s, which even a slow link shared by a dozen downloads achieves.
     pub const BYTES: u64 = 64 << 10;
-    /// How long the other side is waited for in all until then.
+    /// Total time spent waiting for the other side in one window.
     pub const WINDOW: Duration = Duration::from_secs(60);
 }
 
@@ -28,7 +28,7 @@ impl Default for LeastRate {
     }
 }
 
-/// Too few bytes moved while the other side was waited for.
+/// The transfer fell below the minimum rate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{} in {} s, where at least {} must move", bytes(*.moved), rate.window.as_secs(), bytes(rate.bytes))]
 pub struct TooSlow {
@@ -36,7 +36,7 @@ pub struct TooSlow {
     pub rate: LeastRate,
 }
 
-/// Watches one transfer. Only time spent waiting for the other side counts, not what this side does with the bytes.
+/// Monitors one transfer. Only time spent waiting for the other side counts, not local processing.
 #[derive(Clone, Debug)]
 pub struct Pace {
     rate: LeastRate,
@@ -49,7 +49,7 @@ impl Pace {
         Self { rate, waited: Duration::ZERO, moved: 0 }
     }
 
-    /// Waits for the other side, as long as it has not been too slow.
+    /// Waits for the other side, and fails once it is too slow.
     pub async fn wait<T>(&mut self, next: impl Future<Output = T>) -> Result<T, TooSlow> {
         let begun = Instant::now();
         let outcome = tokio::time::timeout(self.left(), next).await;
@@ -57,7 +57,7 @@ impl Pace {
         outcome.map_err(|_| self.too_slow())
     }
 
-    /// Bytes moved; with enough of them the next window begins.
+    /// Records transferred bytes. Starts the next window once there are enough.
     pub fn moved(&mut self, bytes: u64) {
         self.moved = self.moved.saturating_add(bytes);
         if self.moved >= self.rate.bytes {
@@ -65,17 +65,17 @@ impl Pace {
         }
     }
 
-    /// The other side was waited for.
+    /// Records time spent waiting for the other side.
     pub fn waited(&mut self, time: Duration) {
         self.waited = self.waited.saturating_add(time);
     }
 
-    /// How much longer the other side is waited for.
+    /// Returns the waiting time left in this window.
     pub fn left(&self) -> Duration {
         self.rate.window.saturating_sub(self.waited)
     }
 
-    /// The error once no time is left.
+    /// Returns the error for an expired window.
     pub fn too_slow(&self) -> TooSlow {
         TooSlow { moved: self.moved, rate: self.rate }
     }

@@ -1,5 +1,5 @@
-//! The Manifest kind: what to carry. KubeKey's `kubekey.kubesphere.io/v1alpha2`, with every field of its 3.x line;
-//! fields that `kk` adds are marked (kk).
+//! The Manifest kind: what goes into a bundle. KubeKey's `kubekey.kubesphere.io/v1alpha2`, with every field of its 3.x line; fields that
+//! `kk` adds are marked (kk).
 
 use std::collections::BTreeMap;
 
@@ -220,7 +220,7 @@ pub struct ManifestComponent {
 }
 
 impl ManifestComponent {
-    /// Whether no version is named, so that the component is not carried.
+    /// Whether no version is set, which leaves the component out of the bundle.
     pub fn is_absent(&self) -> bool {
         self.version.is_empty()
     }
@@ -239,7 +239,7 @@ pub struct ManifestEtcd {
 }
 
 impl ManifestEtcd {
-    /// Whether no version is named, so that etcd is not carried.
+    /// Whether no version is set, which leaves etcd out of the bundle.
     pub fn is_absent(&self) -> bool {
         self.version.is_empty() && self.via.is_empty()
     }

@@ -1,7 +1,7 @@
-//! The lock: exactly what a manifest means today. Every tag a digest, every download a SHA-256 and a size.
+//! The lock file: a resolved manifest, with a digest for every tag, and a SHA-256 and size for every download.
 //!
-//! It is beside the manifest (`manifest.yaml` → `manifest.lock`), belongs under version control with it, and is
-//! carried in the bundle. As long as it fits the manifest, an export makes the same bundle, byte for byte.
+//! It is stored next to the manifest (`manifest.yaml` → `manifest.lock`), belongs in version control with it, and is included in the
+//! bundle. As long as it matches the manifest, an export produces the same bundle, byte for byte.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use crate::digest::Digest;
 use crate::oci::Image;
 
-/// The number of the lock format that this `kk` writes.
+/// The lock format version that this `kk` writes.
 pub const FORMAT: u32 = 1;
 
 /// A resolved manifest. All lists are sorted and free of duplicates; see [`Lock::new`].
@@ -39,7 +39,7 @@ pub struct LockedComponent {
     /// As in the manifest.
     pub version: String,
     pub arch: String,
-    /// Where it was published, whatever mirror it came from.
+    /// The upstream URL, even if it was downloaded from a mirror.
     pub url: String,
     pub sha256: Digest,
     /// Bytes.
@@ -47,13 +47,13 @@ pub struct LockedComponent {
     pub checksum_source: ChecksumSource,
 }
 
-/// A file that is carried as it is.
+/// A file that is included unchanged.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct LockedFile {
     /// Name below `files/` in the bundle.
     pub name: String,
-    /// Address, or path relative to the manifest.
+    /// URL, or path relative to the manifest.
     pub source: String,
     pub sha256: Digest,
     /// Bytes.
@@ -69,7 +69,7 @@ pub struct LockedChart {
     pub version: String,
     /// As in the manifest: the repository, or the path relative to the manifest.
     pub source: String,
-    /// Address of the archive, where the repository's index named one.
+    /// URL of the archive, if the repository's index has one.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub url: String,
     pub sha256: Digest,
@@ -87,7 +87,7 @@ pub struct LockedPackages {
     /// `VERSION_ID` of os-release.
     pub version: String,
     pub arch: String,
-    /// Address, or path relative to the manifest.
+    /// URL, or path relative to the manifest.
     pub source: String,
     pub sha256: Digest,
     /// Bytes.
@@ -95,23 +95,23 @@ pub struct LockedPackages {
     pub checksum_source: ChecksumSource,
 }
 
-/// Who said what the digest is.
+/// Where the digest came from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum ChecksumSource {
     /// The project's own checksum file, or the manifest.
     Upstream,
-    /// Nobody: it is that of the bytes that came the first time.
+    /// No published checksum: the digest is that of the first download.
     Downloaded,
 }
 
-/// An image, and what is attached to it.
+/// An image and its attachments.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct LockedImage {
     #[serde(flatten)]
     pub image: Image,
-    /// Signatures and the like that its registry has beside it, as images of their own; absent where nobody asked.
+    /// Signatures and similar artifacts stored next to it in its registry, as separate images. `None` if they were not requested.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub attached: Option<Vec<String>>,
 }
@@ -138,7 +138,7 @@ pub enum LockFileError {
 }
 
 impl Lock {
-    /// Sorts, and drops what is there twice.
+    /// Sorts the lists and removes duplicates.
     pub fn new(
         mut components: Vec<LockedComponent>,
         mut files: Vec<LockedFile>,
@@ -152,14 +152,14 @@ impl Lock {
         images.iter_mut().for_each(|one| one.image.sort());
         images.sort();
         images.dedup();
-        // Two images may call the same bytes by different media types; one of them has to do.
+        // Two images may give the same blob different media types; keep one.
         blobs.sort();
         blobs.dedup_by(|one, other| one.digest == other.digest);
         let (charts, packages) = (Vec::new(), Vec::new());
         Self { format: FORMAT, components, files, charts, packages, images, blobs }
     }
 
-    /// The lock with these charts and packages too, sorted and each once.
+    /// Adds charts and packages, sorted and deduplicated.
     pub fn with(mut self, charts: Vec<LockedChart>, packages: Vec<LockedPackages>) -> Self {
         (self.charts, self.packages) = (charts, packages);
         self.charts.sort();
@@ -189,14 +189,14 @@ impl Lock {
         Ok(Self::new(lock.components, lock.files, lock.images, lock.blobs).with(lock.charts, lock.packages))
     }
 
-    /// The bytes of the lock file: JSON, one value a line, so that version control shows what changed.
+    /// Serializes the lock as JSON with one value per line, so that diffs are readable.
     pub fn to_json(&self) -> Result<Vec<u8>, LockFileError> {
         let mut bytes = serde_json::to_vec_pretty(self).map_err(LockFileError::Form)?;
         bytes.push(b'\n');
         Ok(bytes)
     }
 
-    /// Where the lock of a manifest lies.
+    /// Returns the path of a manifest's lock file.
     pub fn path_beside(manifest: &Path) -> PathBuf {
         manifest.with_extension("lock")
     }

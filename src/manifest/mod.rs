@@ -1,4 +1,4 @@
-//! The Manifest kind: what to carry across the gap; and its lock: exactly what that is today.
+//! The Manifest kind, which lists what to carry across the air gap, and its lock file, which pins the exact content.
 
 mod file;
 mod image;

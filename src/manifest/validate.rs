@@ -1,4 +1,4 @@
-//! What a manifest must obey beyond its schema. Pure: problems carry addresses in the file, not positions.
+//! Manifest validation beyond the schema. Pure: problems have YAML paths, not positions.
 
 use reqwest::Url;
 use semver::Version;
@@ -10,7 +10,7 @@ use crate::oci::Reference;
 use crate::preset;
 use crate::yaml::{Problem, YamlPath};
 
-/// Everything that is wrong with a manifest.
+/// Returns all problems of a manifest.
 pub fn validate(file: &ManifestFile) -> Vec<Problem> {
     let spec = &file.spec;
     let all = YamlPath::of("spec");
@@ -30,7 +30,7 @@ pub fn validate(file: &ManifestFile) -> Vec<Problem> {
         }
     }
     for (name, version) in spec.components.wanted() {
-        // Versions become parts of paths and addresses.
+        // Versions become parts of paths and URLs.
         if !version.is_empty() && !names::is_label_value(&version.replace('+', "-")) {
             let path = all.key("components").key(&name);
             problems.add(path, format!("{version:?} cannot be a version of {name}"));
@@ -56,7 +56,7 @@ pub fn validate(file: &ManifestFile) -> Vec<Problem> {
     problems.0
 }
 
-/// The architectures of one image: whatever a registry may have, and not only what hosts can be.
+/// Validates an image's own architectures. These may be any that a registry has, not only those supported for hosts.
 fn own_arches(path: &YamlPath, arches: &[String], problems: &mut Problems) {
     let word = |part: &str| !part.is_empty() && names::is_label_value(part);
     for (index, arch) in arches.iter().enumerate() {
@@ -69,7 +69,7 @@ fn own_arches(path: &YamlPath, arches: &[String], problems: &mut Problems) {
     }
 }
 
-/// Of several versions of etcd the highest is what hosts get, so what is on the way to it must be lower.
+/// Hosts get the highest etcd version, so the intermediate versions must be lower.
 fn etcd_via(etcd: &ManifestEtcd, problems: &mut Problems) {
     let path = YamlPath::of("spec.components.etcd");
     let read = |text: &str| Version::parse(text.strip_prefix('v').unwrap_or(text)).ok();
@@ -94,7 +94,7 @@ fn operating_systems(spec: &ManifestSpec, problems: &mut Problems) {
                 problems.add(path.key(key), format!("{path}.{key} must be that of os-release, not {text:?}"));
             }
         }
-        // KubeKey writes the fields of an ISO that is not there yet and leaves them empty.
+        // KubeKey writes empty fields for an ISO that does not exist yet.
         let named = |iso: &&Iso| !iso.local_path.is_empty() || !iso.url.is_empty() || !iso.checksum.is_empty();
         if let Some(iso) = system.repository.iso.as_ref().filter(named) {
             let path = path.key("repository").key("iso");
@@ -190,7 +190,7 @@ fn source(path: &YamlPath, local_path: &str, url: &str, checksum: &str, problems
     checksum_of(path, checksum, problems);
 }
 
-/// What is wrong with an address, if anything. It is not repeated: a password may stand in it.
+/// Returns the problem with a URL, if any. Does not quote the URL, which may contain a password.
 fn address_trouble(text: &str, schemes: &[&str]) -> Option<String> {
     if !schemes.iter().any(|scheme| text.starts_with(scheme)) {
         let (last, first) = schemes.split_last()?;

@@ -20,7 +20,7 @@ static ENGLISH: [Dir<'_>; 3] = [
 ];
 static CHINESE: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/docs/zh");
 
-/// It repeats `--help`, and would match nearly every search.
+/// This page repeats `--help`, and would match nearly every search.
 const NOT_SEARCHED: &str = "cli";
 
 /// A page, or a section of it with its subsections.
@@ -37,7 +37,7 @@ pub struct Section {
 }
 
 impl Section {
-    /// What `kk docs` takes to show it: `etcd` or `etcd#status`.
+    /// Returns the argument for `kk docs`: `etcd` or `etcd#status`.
     pub fn name(&self) -> String {
         if self.anchor.is_empty() { self.topic.to_owned() } else { format!("{}#{}", self.topic, self.anchor) }
     }
@@ -82,7 +82,7 @@ fn sections(topic: &str, language: Language) -> Vec<Section> {
     headings.iter().enumerate().map(section).collect()
 }
 
-/// As GitHub makes it, so that the links of the pages work here too.
+/// Builds the anchor as GitHub does, so that the links in the pages work here too.
 fn anchor(heading: &str) -> String {
     let kept = heading.chars().filter(|one| one.is_alphanumeric() || [' ', '-', '_'].contains(one));
     kept.collect::<String>().to_lowercase().replace(' ', "-")

@@ -8,14 +8,14 @@ pub(super) fn parser(markdown: &str) -> Parser<'_> {
     Parser::new_ext(markdown, Options::ENABLE_TABLES)
 }
 
-/// The name of the section that a link on the page `from` leads to; `None` if that is not in the manual.
+/// Returns the name of the section that a link on the page `from` points to; `None` if it is not in the manual.
 fn target(link: &str, from: &str) -> Option<String> {
     let (path, anchor) = link.split_at(link.find('#').unwrap_or(link.len()));
     let topic = if path.is_empty() { from } else { path.rsplit('/').next()?.strip_suffix(".md")? };
     (!path.contains("://") && topics().any(|known| known == topic)).then(|| format!("{topic}{anchor}"))
 }
 
-/// The Markdown, which reads well in a terminal, with a command in place of each link, and without pictures.
+/// Renders for a terminal: the Markdown with a command in place of each link, and without images.
 pub fn text(section: &Section) -> String {
     let (markdown, mut text, mut copied) = (section.markdown, String::new(), 0);
     for (event, range) in parser(markdown).into_offset_iter() {
@@ -35,11 +35,11 @@ pub fn text(section: &Section) -> String {
         text.extend([&markdown[copied..range.start], &replacement]);
         copied = range.end;
     }
-    // Generated tables escape it.
+    // Generated tables escape `<`.
     (text + &markdown[copied..]).trim_end().replace("&lt;", "<")
 }
 
-/// A fragment of HTML whose links are relative: topics are expected side by side.
+/// Renders an HTML fragment with relative links, which assume that all topics are in one directory.
 pub fn html(section: &Section) -> String {
     let (mut events, mut heading) = (Vec::new(), None);
     let (mut in_picture, mut in_dead_link) = (false, false);

@@ -1,5 +1,5 @@
-//! What an image consists of: its index, manifests and blobs, by digest. One form, from the registry that it comes from over the lock
-//! and the bundle to the registry that it goes to.
+//! The parts of an image: its index, manifests and blobs, by digest. The same types serve the source registry, the lock, the bundle and the
+//! target registry.
 
 use std::fmt;
 use std::marker::PhantomData;
@@ -9,24 +9,24 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 use crate::digest::Digest;
 
-/// An image under the name by which pods ask for it, as locks and inventories have it.
+/// An image under the name that pods use, as stored in locks and inventories.
 ///
-/// Before, it is a `ManifestImage` (what the user wrote), a `WantedImage` (which platforms of it an export takes) and a `ResolvedImage` (with
-/// all digests that its registry gave). Inside the gap it becomes a `PlacedImage`: its place in the site's registry.
+/// It starts as a `ManifestImage` (what the user wrote), then becomes a `WantedImage` (the platforms to export) and a `ResolvedImage` (with
+/// all digests from its registry). Inside the air gap it becomes a `PlacedImage` (its location in the site's registry).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Image {
     /// Fully qualified, with tag or digest: `registry.k8s.io/pause:3.10.1`.
     pub reference: String,
-    /// Digest of the index, or of the manifest where the registry holds no index.
+    /// Digest of the index, or of the manifest if the registry has no index.
     pub digest: Digest,
     pub media_type: String,
-    /// Its own architectures, as the manifest names them: `amd64`, or `all`. Empty where it has those of the bundle.
+    /// Its own architectures, as the manifest names them: `amd64`, or `all`. Empty if it uses the bundle's.
     #[serde(default, skip_serializing_if = "Vec::is_empty", deserialize_with = "few")]
     pub arches: Vec<String>,
-    /// The carried platforms, sorted.
+    /// The included platforms, sorted.
     pub platforms: Vec<ImagePlatform>,
-    /// What is carried of it that runs on no platform, sorted by digest.
+    /// The included manifests that have no platform, sorted by digest.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub artifacts: Vec<Artifact>,
 }
@@ -43,12 +43,12 @@ pub struct ImagePlatform {
     pub blobs: Vec<Digest>,
 }
 
-/// A manifest of an image that runs on no platform: an artifact such as a chart, an attestation, an index within an index.
+/// A manifest without a platform: an artifact such as a chart, an attestation, or a nested index.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Artifact {
     pub manifest: Digest,
-    /// What it says that it is: `application/vnd.cncf.helm.config.v1+json`.
+    /// Its declared type: `application/vnd.cncf.helm.config.v1+json`.
     pub artifact_type: String,
     /// Config and layers, in the manifest's order.
     pub blobs: Vec<Digest>,
@@ -66,45 +66,44 @@ impl Image {
         Self { reference, digest, media_type, arches: Vec::new(), platforms, artifacts: Vec::new() }
     }
 
-    /// Puts its lists into the order that they have in a bundle.
+    /// Sorts the lists into their order in a bundle.
     pub fn sort(&mut self) {
         self.platforms.sort();
         self.artifacts.sort();
     }
 
-    /// What its index leads to: each manifest with its config and layers, and indexes within the index, which have none.
+    /// Returns the index entries: each manifest with its config and layers, and nested indexes, which have none.
     pub fn parts(&self) -> impl Iterator<Item = (&Digest, &[Digest])> {
         let platforms = self.platforms.iter().map(|one| (&one.manifest, one.blobs.as_slice()));
         platforms.chain(self.artifacts.iter().map(|one| (&one.manifest, one.blobs.as_slice())))
     }
 
-    /// Its index and its manifests; the same digest may come twice.
+    /// Returns the digests of the index and the manifests, possibly with duplicates.
     pub fn documents(&self) -> impl Iterator<Item = &Digest> {
         std::iter::once(&self.digest).chain(self.parts().map(|(manifest, _)| manifest))
     }
 
-    /// Whether the digest is that of its index or of a manifest rather than of a plain blob: registries serve the two at different
-    /// addresses.
+    /// Whether the digest is that of the index or a manifest rather than a plain blob. Registries serve the two at different URLs.
     pub fn is_document(&self, digest: &Digest) -> bool {
         self.documents().any(|document| document == digest)
     }
 
-    /// Configs and layers; what platforms share comes more than once.
+    /// Returns the configs and layers. Those shared between platforms appear more than once.
     pub fn blobs(&self) -> impl Iterator<Item = &Digest> {
         self.parts().flat_map(|(_, blobs)| blobs)
     }
 
-    /// Everything that it consists of.
+    /// Returns the digests of all parts.
     pub fn digests(&self) -> impl Iterator<Item = &Digest> {
         self.documents().chain(self.blobs())
     }
 }
 
-/// More than there are of architectures, of releases in a bundle, of images that a release asks for.
+/// An upper bound on architectures, on releases in a bundle, and on the images that a release needs.
 const FEW: usize = 64;
 
-/// Reads a list that is never long. Its items may be as short as two bytes, and each takes a dozen times that in memory:
-/// of all the lists these alone could make much of a small inventory.
+/// Deserializes a list of bounded length. An item may take two bytes in the file and a dozen times that in memory, so without a limit these
+/// lists could make a small inventory use a lot of memory.
 pub fn few<'de, D: Deserializer<'de>, T: Deserialize<'de>>(deserializer: D) -> Result<Vec<T>, D::Error> {
     struct Few<T>(PhantomData<T>);
     impl<'de, T: Deserialize<'de>> Visitor<'de> for Few<T> {

@@ -1,4 +1,4 @@
-//! Images as data: references and places in a registry, what an image consists of, and the platforms that it runs on. Pure.
+//! Images as data: references, registry locations, the parts of an image, and its platforms. Pure.
 
 pub(crate) mod image;
 pub(crate) mod platform;

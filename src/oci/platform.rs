@@ -1,4 +1,4 @@
-//! Platforms, and which entries of an index serve the asked architectures.
+//! Platforms, and selection of the index entries for the requested architectures.
 
 use std::fmt;
 use std::str::FromStr;
@@ -7,18 +7,18 @@ use serde::{Deserialize, Serialize};
 
 use crate::cluster::names::is_label_value;
 
-/// What an image runs on, in the words of the Go toolchain (image specification, image-index.md, "platform").
+/// An image's platform, with the names of the Go toolchain (image specification, image-index.md, "platform").
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Platform {
     pub os: String,
     #[serde(rename = "architecture")]
     pub arch: String,
-    /// `v7`, `v8`, …; empty where there is none.
+    /// `v7`, `v8`, …; empty if there is none.
     #[serde(default)]
     pub variant: String,
 }
 
-/// A text that is no platform.
+/// An invalid platform string.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("\"{text}\" is not a platform: write amd64, arm64, arm/v7 or linux/amd64")]
 pub struct PlatformError {
@@ -26,31 +26,30 @@ pub struct PlatformError {
 }
 
 impl Platform {
-    /// Attestations are in an index as manifests for this platform; nothing runs on it.
+    /// Whether this is `unknown/unknown`, the platform under which an index lists attestations.
     pub fn is_attestation(&self) -> bool {
         self.os == "unknown" && self.arch == "unknown"
     }
 
-    /// Whether it names nothing.
     pub fn is_empty(&self) -> bool {
         self.os.is_empty() && self.arch.is_empty()
     }
 
-    /// Whether its parts are words, as all platforms' are.
+    /// Whether all parts contain only valid characters.
     pub fn is_plain(&self) -> bool {
         let all = [&self.os, &self.arch, &self.variant];
         !self.os.is_empty() && !self.arch.is_empty() && all.iter().all(|part| is_label_value(part))
     }
 
-    /// As short as manifests name it: `amd64`, `arm/v7`, `windows/amd64`.
+    /// Returns the short form used in manifests: `amd64`, `arm/v7`, `windows/amd64`.
     pub fn short(&self) -> String {
         let text = self.to_string();
         text.strip_prefix("linux/").map_or(text.clone(), str::to_owned)
     }
 
-    /// How well this serves the asked platform, more is better; `None` if not at all.
+    /// Scores how well this matches the requested platform. Higher is better; `None` is no match.
     ///
-    /// The plainest variant wins, because it runs on every host of the architecture.
+    /// The baseline variant wins, because it runs on every host of the architecture.
     fn fitness(&self, asked: &Platform) -> Option<u8> {
         if self.os != asked.os || self.arch != asked.arch {
             return None;
@@ -64,19 +63,19 @@ impl Platform {
             ("arm", "v7") => 8,
             ("arm", "v6") => 7,
             ("arm", "v5") => 6,
-            // A later variant of amd64 or arm64 may not start on every host: better than nothing only if asked for.
+            // A later variant of amd64 or arm64 may not start on every host, so it matches only if requested.
             ("amd64" | "arm64", _) => return None,
             _ => 1,
         })
     }
 }
 
-/// Whether a text is of the letters that parts of a platform have.
+/// Whether a text contains only the characters allowed in a part of a platform.
 fn is_word(part: &str) -> bool {
     part.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-".contains(&byte))
 }
 
-/// The variant that an architecture has where none is written.
+/// Normalizes the default variant of an architecture.
 fn plain_variant<'a>(arch: &str, variant: &'a str) -> &'a str {
     match (arch, variant) {
         ("arm64", "") => "v8",
@@ -86,7 +85,7 @@ fn plain_variant<'a>(arch: &str, variant: &'a str) -> &'a str {
     }
 }
 
-/// For each asked platform the index of the best offer, or the asked platforms that none serves.
+/// Returns the index of the best offer for each requested platform, or else the platforms without a match.
 pub fn choose(asked: &[Platform], offers: &[Option<Platform>]) -> Result<Vec<usize>, Vec<Platform>> {
     let mut chosen = Vec::new();
     let mut missing = Vec::new();
@@ -95,7 +94,7 @@ pub fn choose(asked: &[Platform], offers: &[Option<Platform>]) -> Result<Vec<usi
             let offer = offer.as_ref().filter(|offer| !offer.is_attestation())?;
             Some((offer.fitness(want)?, position))
         });
-        // Of equally good offers the first one wins, as in containerd.
+        // Ties go to the first offer, as in containerd.
         match fits.max_by_key(|(fitness, position)| (*fitness, usize::MAX - position)) {
             Some((_, position)) if !chosen.contains(&position) => chosen.push(position),
             Some(_) => {}
@@ -118,7 +117,7 @@ impl fmt::Display for Platform {
 impl FromStr for Platform {
     type Err = PlatformError;
 
-    /// `arch`, `arch/variant`, `os/arch` or `os/arch/variant`; the operating system is Linux where none is named.
+    /// Parses `arch`, `arch/variant`, `os/arch` or `os/arch/variant`. The OS defaults to Linux.
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         let parts: Vec<&str> = text.split('/').collect();
         let word = |part: &&str| !part.is_empty() && is_word(part);

@@ -1,7 +1,7 @@
-//! Image references, read as Docker and containerd read them.
+//! Image references, parsed as Docker and containerd parse them.
 //!
-//! The grammar is that of the distribution project (`reference` package): `[host[:port]/]path[:tag][@digest]`, where
-//! a name without a host is one of docker.io and a docker.io name without a namespace is one of `library`.
+//! The grammar is that of the distribution project (`reference` package): `[host[:port]/]path[:tag][@digest]`. The host defaults to
+//! docker.io, and a docker.io namespace defaults to `library`.
 
 use std::fmt;
 use std::str::FromStr;
@@ -11,7 +11,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use crate::digest::Digest;
 use crate::printable;
 
-/// The registry that is meant where a reference names none.
+/// The default registry.
 pub const DOCKER_HUB: &str = "docker.io";
 
 /// The longest repository name, host included, that registries accept.
@@ -35,18 +35,18 @@ pub struct RegistryPath {
     digest: Option<Digest>,
 }
 
-/// A text that is no image reference.
+/// An invalid image reference.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("\"{text}\" is not an image reference: {reason}")]
 pub struct ReferenceError {
-    /// The offending text as messages show it: cut to a length that fits, and without a login.
+    /// The invalid text as shown in messages: truncated, and without credentials.
     pub text: String,
     pub reason: String,
 }
 
 impl ReferenceError {
     fn new(text: &str, reason: String) -> Self {
-        // Only what has a slash can have a login before its host.
+        // Only a text with a slash can have credentials before its host.
         let shown = if text.contains('/') { printable::address(text) } else { printable::value(text) };
         Self { text: shown, reason }
     }
@@ -68,7 +68,7 @@ impl Reference {
         format!("{}/{}", self.host, self.path.repository)
     }
 
-    /// The tag; `latest` where the text had neither tag nor digest.
+    /// The tag; `latest` if the text had neither tag nor digest.
     pub fn tag(&self) -> Option<&str> {
         self.path.tag()
     }
@@ -77,18 +77,18 @@ impl Reference {
         self.path.digest.as_ref()
     }
 
-    /// What a registry is asked for: the digest where there is one, else the tag.
+    /// Returns what to request from a registry: the digest if there is one, otherwise the tag.
     pub fn target(&self) -> String {
         self.path.target()
     }
 
-    /// The same repository by digest alone.
+    /// Returns a reference to the same repository with only this digest.
     pub fn pinned(&self, digest: Digest) -> Self {
         let path = RegistryPath { repository: self.path.repository.clone(), tag: None, digest: Some(digest) };
         Self { host: self.host.clone(), path }
     }
 
-    /// The same repository by another tag or digest.
+    /// Returns a reference to the same repository with another tag or digest.
     pub fn with_target(&self, target: &str) -> Result<Self, ReferenceError> {
         let separator = if target.contains(':') { '@' } else { ':' };
         format!("{}{separator}{target}", self.name()).parse()
@@ -101,7 +101,7 @@ impl RegistryPath {
         &self.repository
     }
 
-    /// The first directory of the repository: Harbor calls it a project.
+    /// The first path component of the repository, which Harbor calls a project.
     pub fn project(&self) -> Option<&str> {
         self.repository.split_once('/').map(|(project, _)| project)
     }
@@ -110,7 +110,7 @@ impl RegistryPath {
         self.tag.as_deref()
     }
 
-    /// What a registry is asked for: the digest where there is one, else the tag.
+    /// Returns what to request from a registry: the digest if there is one, otherwise the tag.
     pub fn target(&self) -> String {
         match (&self.digest, &self.tag) {
             (Some(digest), _) => digest.to_string(),
@@ -155,11 +155,11 @@ impl FromStr for RegistryPath {
     }
 }
 
-/// Name, tag and digest as a text has them, unchecked: `registry.example:5000/web`, `1.2` and none.
+/// Splits a text into name, tag and digest without validation, such as `registry.example:5000/web`, `1.2` and `None`.
 pub fn split(text: &str) -> (&str, Option<&str>, Option<&str>) {
     let (rest, digest) = text.split_once('@').map_or((text, None), |(rest, digest)| (rest, Some(digest)));
     match rest.rsplit_once(':') {
-        // A colon before a slash stands before a port.
+        // A colon before a slash introduces a port.
         Some((name, tag)) if !tag.contains('/') => (name, Some(tag), digest),
         _ => (rest, None, digest),
     }
@@ -198,7 +198,7 @@ fn parse_path(text: &str) -> Result<RegistryPath, String> {
     Ok(RegistryPath { repository: repository.to_owned(), tag, digest })
 }
 
-/// Tag and digest, and the name before them, which is not checked yet. Where a text has neither, `latest` is meant.
+/// Returns the name, still unvalidated, the tag and the digest. With neither tag nor digest, the tag is `latest`.
 fn parse_target(text: &str) -> Result<(&str, Option<String>, Option<Digest>), String> {
     if text.is_empty() {
         return Err("it is empty".into());
@@ -287,7 +287,7 @@ fn check_host(host: &str) -> Result<(), String> {
     }
 }
 
-/// Path components are lower-case letters and digits, parted by `.`, `_`, `__` or dashes.
+/// Path components are lower-case letters and digits, separated by `.`, `_`, `__` or dashes.
 pub(crate) fn check_repository(repository: &str) -> Result<(), String> {
     if repository.bytes().any(|byte| byte.is_ascii_uppercase()) {
         return Err("its name has upper-case letters; registries accept lower case only".into());
@@ -340,7 +340,7 @@ mod tests {
     use proptest::prelude::*;
     use proptest::test_runner::RngSeed;
 
-    /// A part of a repository's name between slashes. It never looks like a host.
+    /// A path component of a repository name. Never looks like a host.
     const COMPONENT: &str = "[a-z0-9]{1,6}((_|__|-{1,3})[a-z0-9]{1,5}){0,2}";
 
     proptest! {

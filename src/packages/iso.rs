@@ -1,25 +1,25 @@
-//! ISO images with a repository, as KubeKey publishes them: read without mounting them, which many kernels cannot.
+//! ISO images with a package repository, as KubeKey publishes them. They are read without mounting, which many kernels do not support.
 //!
-//! The format is ECMA-119; long names are Rock Ridge's (IEEE P1282, entry NM), in the system use area of a directory record
-//! (IEEE P1281).
+//! The format is ECMA-119. Long names come from Rock Ridge (IEEE P1282, entry NM), in the system use area of a directory record (IEEE
+//! P1281).
 
 use std::collections::BTreeSet;
 use std::io::{self, Read, Seek, SeekFrom, Write};
 
 use super::{PackageSet, PackagesError, RepositoryFile, RepositoryFiles, write};
 
-/// Bytes of a sector.
+/// Sector size in bytes.
 const SECTOR: u64 = 2048;
 
 /// The volume descriptors begin in this sector (ECMA-119, 8.1); there are few.
 const DESCRIPTORS: std::ops::Range<u64> = 16..48;
 
-/// Far more than repositories have of directories within directories, of files, and of bytes that name the files of one directory.
+/// Limits on directory depth, file count and the size of one directory's records, far above those of real repositories.
 const DEEPEST: usize = 16;
 const MOST_FILES: usize = 200_000;
 const LARGEST_FOLDER: u32 = 64 << 20;
 
-/// A run of bytes in the image.
+/// A contiguous range of bytes in the image.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct ImageExtent {
     sector: u32,
@@ -32,7 +32,7 @@ impl ImageExtent {
     }
 }
 
-/// Whether these bytes begin as an ISO image does.
+/// Whether the data starts like an ISO image.
 pub fn is_iso(image: &mut (impl Read + Seek)) -> io::Result<bool> {
     let mut descriptor = [0; 6];
     image.seek(SeekFrom::Start(DESCRIPTORS.start * SECTOR))?;
@@ -44,10 +44,7 @@ pub fn is_iso(image: &mut (impl Read + Seek)) -> io::Result<bool> {
     }
 }
 
-/// Writes the files of an image as a set.
-///
-/// # Errors
-/// An image that is damaged, and files that are no repository.
+/// Writes the files of an image as a set. Fails if the image is damaged or its files are not a repository.
 pub fn from_iso(image: &mut (impl Read + Seek), out: impl Write) -> Result<PackageSet, PackagesError> {
     let mut files = Vec::new();
     let root = root(image)?;
@@ -73,7 +70,7 @@ impl<R: Read + Seek> RepositoryFiles for InImage<'_, R> {
     }
 }
 
-/// The root directory, as the primary volume descriptor has it (ECMA-119, 8.4).
+/// Reads the root directory from the primary volume descriptor (ECMA-119, 8.4).
 fn root(image: &mut (impl Read + Seek)) -> Result<ImageExtent, PackagesError> {
     for sector in DESCRIPTORS {
         let descriptor = bytes(image, ImageExtent { sector: sector as u32, length: SECTOR as u32 })?;
@@ -101,7 +98,7 @@ fn bytes(image: &mut (impl Read + Seek), extent: ImageExtent) -> Result<Vec<u8>,
 
 struct Walk<'a, R> {
     image: &'a mut R,
-    /// Directories that were read: a damaged image may lead back to one.
+    /// Directories already visited, because a damaged image may contain a cycle.
     seen: BTreeSet<ImageExtent>,
     files: &'a mut Vec<(String, ImageExtent)>,
 }
@@ -112,7 +109,7 @@ impl<R: Read + Seek> Walk<'_, R> {
             return Err(PackagesError::Iso);
         }
         let content = bytes(self.image, folder)?;
-        // A record lies within one sector.
+        // A record never crosses a sector boundary.
         for sector in content.chunks(SECTOR as usize) {
             let mut rest = sector;
             while let Some(record) = rest.first().and_then(|length| rest.get(..usize::from(*length))) {
@@ -131,11 +128,11 @@ impl<R: Read + Seek> Walk<'_, R> {
         let (extent, flags) = (extent(record).ok_or(PackagesError::Iso)?, record.get(25).copied().unwrap_or_default());
         let length = usize::from(record.get(32).copied().unwrap_or_default());
         let plain = record.get(33..33 + length).ok_or(PackagesError::Iso)?;
-        // The directory itself and the one above it.
+        // The `.` and `..` entries.
         if matches!(plain, [0] | [1] | []) {
             return Ok(());
         }
-        // A byte more where the name has an even length, so that the area begins at an even place.
+        // A name of even length is followed by a padding byte, so that the area starts at an even offset.
         let area = record.get(33 + length + (length + 1) % 2..).unwrap_or_default();
         let name = match self.long_name(area)? {
             name if !name.is_empty() => name,
@@ -148,12 +145,12 @@ impl<R: Read + Seek> Walk<'_, R> {
                 self.files.push((path, extent));
                 Ok(())
             }
-            // A file in several extents has 4 GiB and more, which no package has.
+            // A multi-extent file is at least 4 GiB, larger than any package.
             _ => Err(PackagesError::Iso),
         }
     }
 
-    /// The name that Rock Ridge gives, from all of its pieces; they may go on in another place (entry CE).
+    /// Assembles the Rock Ridge name from its pieces, following continuation areas (entry CE).
     fn long_name(&mut self, area: &[u8]) -> Result<Vec<u8>, PackagesError> {
         let (mut name, mut area, mut areas) = (Vec::new(), area.to_vec(), 0);
         loop {
@@ -161,7 +158,7 @@ impl<R: Read + Seek> Walk<'_, R> {
             let mut rest = area.as_slice();
             while let Some(entry) = rest.get(2).and_then(|length| rest.get(..usize::from(*length).max(4))) {
                 match entry {
-                    // Flags of the entry: this directory, and the one above it, have none of their own.
+                    // The flags mark `.` and `..`, which have no name.
                     [b'N', b'M', _, _, flags, piece @ ..] if flags & 0b110 == 0 => name.extend_from_slice(piece),
                     [b'C', b'E', ..] => next = continuation(entry),
                     [b'S', b'T', ..] => break,
@@ -178,17 +175,17 @@ impl<R: Read + Seek> Walk<'_, R> {
     }
 }
 
-/// Place and length of what a directory record is about.
+/// Returns the location and length of a directory record's data.
 fn extent(record: &[u8]) -> Option<ImageExtent> {
     Some(ImageExtent { sector: number(record, 2)?, length: number(record, 10)? })
 }
 
-/// Sector, offset and length of where a system use area goes on (IEEE P1281, 5.1).
+/// Returns the sector, offset and length of a continuation area (IEEE P1281, 5.1).
 fn continuation(entry: &[u8]) -> Option<(u32, usize, usize)> {
     Some((number(entry, 4)?, number(entry, 12)? as usize, number(entry, 20)? as usize))
 }
 
-/// Numbers are written twice; the first is little-endian.
+/// Numbers are stored twice; the first copy is little-endian.
 fn number(bytes: &[u8], at: usize) -> Option<u32> {
     Some(u32::from_le_bytes(bytes.get(at..at + 4)?.try_into().ok()?))
 }
@@ -203,7 +200,7 @@ mod tests {
     const LONG: &str = "pool/an-exceptionally-long-name-of-a-package-which-no-iso-image-could-hold-in-its-own-directory-records-and-which-\
                         goes-on-elsewhere-for-that-reason-as-rock-ridge-has-it-and-is-longer-than-two-hundred-letters_1.0-1_all.deb";
 
-    /// An image of these files, as genisoimage and its successor make them.
+    /// Builds an image of these files, like genisoimage and its successor.
     fn image(files: &[(&str, &str)]) -> Vec<u8> {
         let folder = tempfile::tempdir().unwrap();
         let root = folder.path().join("root");

@@ -1,7 +1,7 @@
-//! Packages of an operating system, as a bundle carries them: a repository for apt or dnf in one tar.
+//! OS packages in a bundle: an apt or dnf repository in one tar.
 //!
-//! The tar begins with a list of what is in it, so that a site knows that before it touches a host. The other files are the
-//! repository as its tools made it; hosts unpack it and install from the directory.
+//! The tar starts with a list of its packages, so a site knows them before it touches a host. The other files are the unmodified
+//! repository. Hosts unpack it and install from the directory.
 
 mod iso;
 mod set;

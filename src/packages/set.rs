@@ -1,4 +1,4 @@
-//! The tar of a set: written in a fixed order with fixed metadata, so that the same files give the same bytes.
+//! The tar of a package set, written in a fixed order with fixed metadata, so that it is reproducible.
 
 use std::collections::BTreeSet;
 use std::io::{self, BufRead, BufReader, Read, Write};
@@ -6,25 +6,25 @@ use std::io::{self, BufRead, BufReader, Read, Write};
 use super::PackagesError;
 use crate::printable;
 
-/// The first member: the packages by name, a line each, after a line that says who installs them.
+/// The first member: a line with the package manager, then one package name per line.
 const LIST: &str = "packages.txt";
 
-/// More than all packages of a distribution take.
+/// Maximum size of the list, more than enough for all packages of a distribution.
 const LONGEST_LIST: u64 = 8 << 20;
 
-/// Who installs packages from a repository.
+/// A package manager.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Manager {
     /// Debian, Ubuntu, UOS.
     Apt,
-    /// Red Hat and its kin, openEuler, Kylin; yum reads the same repositories.
+    /// Red Hat and derivatives, openEuler, Kylin. yum reads the same repositories.
     Dnf,
 }
 
 impl Manager {
     const ALL: [Self; 2] = [Self::Apt, Self::Dnf];
 
-    /// As the list has it.
+    /// Returns the name used in the list.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Apt => "apt",
@@ -39,18 +39,18 @@ impl Manager {
         }
     }
 
-    /// The package in a file of this name: `conntrack` in `conntrack_1.4.7-1_amd64.deb`, `conntrack-tools` in
+    /// Returns the package name for a file: `conntrack` for `conntrack_1.4.7-1_amd64.deb`, `conntrack-tools` for
     /// `conntrack-tools-1.4.7-2.el9.x86_64.rpm`.
     fn package(self, path: &str) -> Option<&str> {
         let name = path.rsplit('/').next()?.strip_suffix(self.ending())?;
         match self {
             Self::Apt => name.split('_').next(),
-            // Version and release have no dash in them.
+            // Version and release contain no dash.
             Self::Dnf => name.rsplitn(3, '-').nth(2),
         }
     }
 
-    /// The directory of a repository, if this file is its index; empty at the root.
+    /// Returns the repository's directory if this file is its index; empty for the root.
     fn indexed(self, path: &str) -> Option<&str> {
         let indexes: &[&str] = match self {
             Self::Apt => &["Packages", "Packages.gz", "Packages.xz"],
@@ -61,7 +61,7 @@ impl Manager {
     }
 }
 
-/// What is in a set.
+/// The contents of a package set.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PackageSet {
     pub manager: Manager,
@@ -69,12 +69,12 @@ pub struct PackageSet {
     pub names: BTreeSet<String>,
 }
 
-/// Packages that bring what others have in a package of this name. In Red Hat 8 and its kin `iptables` is one itself and `ebtables` comes
-/// with `iptables-ebtables`; in 9 both come with `iptables-nft`.
+/// Alternative packages that provide the same tools. In Red Hat 8 and derivatives, `iptables` is its own package and `ebtables` comes with
+/// `iptables-ebtables`. In 9, both come with `iptables-nft`.
 const STAND_INS: &[(&str, &[&str])] =
     &[("iptables", &["iptables-nft"]), ("ebtables", &["iptables-ebtables", "iptables-nft"])];
 
-/// Of these packages the one that is meant by a name.
+/// Returns the package in `names` that provides `package`.
 pub fn bringing<'a>(names: &'a BTreeSet<String>, package: &str) -> Option<&'a String> {
     let others = STAND_INS.iter().find(|(name, _)| *name == package).map_or(&[][..], |(_, others)| others);
     std::iter::once(&package).chain(others).find_map(|name| names.get(*name))
@@ -90,7 +90,7 @@ pub struct RepositoryFile {
 }
 
 impl PackageSet {
-    /// What a repository of these files offers.
+    /// Derives the set from a repository's files.
     fn of(members: &[RepositoryFile]) -> Result<Self, PackagesError> {
         let names = |manager: Manager| -> BTreeSet<String> {
             members.iter().filter_map(|member| Some(manager.package(&member.path)?.to_owned())).collect()
@@ -112,13 +112,10 @@ impl PackageSet {
         })
     }
 
-    /// Reads the list at the beginning of a set, and nothing else of it.
-    ///
-    /// # Errors
-    /// A tar that begins otherwise, or whose list is longer than any can be.
+    /// Reads only the list at the start of a set. Fails if the tar does not start with the list, or the list is too long.
     pub fn read(set: impl Read) -> Result<Self, PackagesError> {
         let mut archive = tar::Archive::new(set);
-        // What the reader of archives says of a file that is none repeats bytes of it.
+        // Drop the tar reader's error, because for a file that is not a tar it quotes raw bytes.
         let first = archive.entries()?.next().and_then(Result::ok).ok_or(PackagesError::NoList)?;
         if first.path()?.as_os_str() != LIST || first.size() > LONGEST_LIST {
             return Err(PackagesError::NoList);
@@ -130,16 +127,13 @@ impl PackageSet {
     }
 }
 
-/// Where the files of a repository are.
+/// A source of repository files.
 pub trait RepositoryFiles {
-    /// The bytes of one.
+    /// Opens one file.
     fn open(&mut self, member: &RepositoryFile) -> io::Result<Box<dyn Read + '_>>;
 }
 
-/// Writes a set of these files.
-///
-/// # Errors
-/// Files that are no repository, names that a host should not unpack, and what reading and writing say.
+/// Writes a set of these files. Fails if they are not a repository, if a path is unsafe to unpack, or on an I/O error.
 pub fn write(
     out: impl Write,
     mut members: Vec<RepositoryFile>,
@@ -170,7 +164,7 @@ pub fn write(
     Ok(set)
 }
 
-/// The first of these directories, and how many there are besides.
+/// Lists the first few directories, and the number of the others.
 fn some_of(folders: &BTreeSet<&str>) -> String {
     const SHOWN: usize = 3;
     let first: Vec<String> = folders.iter().take(SHOWN).map(|folder| printable::value(folder)).collect();
@@ -180,7 +174,7 @@ fn some_of(folders: &BTreeSet<&str>) -> String {
     }
 }
 
-/// Whether a host that unpacks it would write outside the directory, or a file of another name.
+/// Whether unpacking this path would write outside the directory, or to a different file name.
 fn leads_elsewhere(path: &str) -> bool {
     path.split('/').any(|part| matches!(part, "" | "." | "..")) || path.chars().any(|char| char.is_control())
 }
@@ -193,7 +187,7 @@ mod tests {
         paths.iter().map(|path| RepositoryFile { path: (*path).into(), size: path.len() as u64 }).collect()
     }
 
-    /// Each holds its own path.
+    /// Files whose content is their own path.
     struct Paths;
 
     impl RepositoryFiles for Paths {

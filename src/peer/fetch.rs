@@ -1,4 +1,4 @@
-//! The reader: one file from one server, checked while it arrives.
+//! The client: fetches one file from one server, and verifies it while it arrives.
 
 use std::fs::File;
 use std::io::{self, BufReader, Read, Write};
@@ -11,11 +11,11 @@ use super::message::{promised, read_head, request};
 use crate::digest::{Digest, to_hex};
 use crate::disk::{self, FileAccess};
 
-/// A packet that a firewall drops is known as lost after this: hosts of one site are milliseconds apart.
+/// Connect timeout, for packets that a firewall drops. Hosts of one site are milliseconds apart.
 const SLOWEST_CONNECT: Duration = Duration::from_secs(5);
-/// A server that has sent nothing for so long has failed.
+/// Read timeout: a server that sends nothing for this long has failed.
 const STALL: Duration = Duration::from_secs(30);
-/// Bytes a second below which the operator's upload is the better way.
+/// Minimum rate in bytes per second. Below it, uploading from the operator's machine is better.
 const SLOWEST: u64 = 1_000_000;
 /// Bytes per read.
 const CHUNK: usize = 1 << 20;
@@ -26,11 +26,11 @@ pub struct Fetch {
     pub token: PeerToken,
     pub sha256: Digest,
     pub size: u64,
-    /// Is there, whole and checked, or is not touched.
+    /// The destination. Receives the complete, verified file, or stays untouched.
     pub to: PathBuf,
 }
 
-/// Why a file did not come.
+/// Why a fetch failed.
 #[derive(Debug, thiserror::Error)]
 pub enum PeerFetchError {
     #[error("{from} does not answer: {source}")]
@@ -49,13 +49,12 @@ pub enum PeerFetchError {
     Write { path: PathBuf, source: io::Error },
 }
 
-/// How long a file of this size may take.
+/// Returns the timeout for a file of this size.
 pub fn longest(size: u64) -> Duration {
     Duration::from_secs(60 + size / SLOWEST)
 }
 
-/// Fetches a file. It is written beside its place and moved there when every byte has been checked; what came of a file that is
-/// not the one that was asked for is removed.
+/// Fetches a file to a temporary path next to the destination, and renames it once it is verified. Removes it on a mismatch.
 pub fn fetch(wanted: &Fetch) -> Result<(), PeerFetchError> {
     let from = wanted.from;
     let until = Instant::now() + longest(wanted.size);
@@ -93,7 +92,7 @@ fn receive(
 ) -> Result<(), PeerFetchError> {
     let from = wanted.from;
     let failed = |source| PeerFetchError::Write { path: part.to_owned(), source };
-    // SHA-256 alone: it is what the inventory's digests are, and BLAKE3 beside it would take half as long again.
+    // Only SHA-256, which the inventory's digests use. Computing BLAKE3 as well would take 50% longer.
     let mut hash = ring::digest::Context::new(&ring::digest::SHA256);
     let mut chunk = vec![0; CHUNK];
     let mut left = wanted.size;

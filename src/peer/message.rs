@@ -1,4 +1,4 @@
-//! What reader and server say to each other: the few words of HTTP/1.1 (RFC 9112) that one file takes.
+//! The protocol between client and server: the subset of HTTP/1.1 (RFC 9112) needed to transfer one file.
 
 use std::io::{self, Read};
 use std::time::Instant;
@@ -7,7 +7,7 @@ use super::PeerToken;
 use crate::digest::Digest;
 use crate::printable;
 
-/// No head of either side comes near to this.
+/// Maximum size of a message head, far above what either side sends.
 const LARGEST_HEAD: usize = 4096;
 
 /// The head of a request.
@@ -15,7 +15,7 @@ pub(super) fn request(token: &PeerToken, sha256: &Digest) -> String {
     format!("GET /{}/{} HTTP/1.1\r\nHost: peer\r\nConnection: close\r\n\r\n", token.expose(), sha256.hex())
 }
 
-/// The file that a request asks for; `None` where it is any other request, or does not know the token.
+/// Returns the digest of the requested file. `None` for any other request, or a wrong token.
 pub(super) fn asked(head: &[u8], token: &PeerToken) -> Option<Digest> {
     let line = std::str::from_utf8(head).ok()?.lines().next()?;
     let path = line.strip_prefix("GET /")?.strip_suffix(" HTTP/1.1")?;
@@ -24,15 +24,15 @@ pub(super) fn asked(head: &[u8], token: &PeerToken) -> Option<Digest> {
     token.is(said).then_some(digest)
 }
 
-/// The head of the answer that a file follows.
+/// The head of a response that a file follows.
 pub(super) fn found(size: u64) -> String {
     format!("HTTP/1.1 200 OK\r\nContent-Length: {size}\r\nConnection: close\r\n\r\n")
 }
 
-/// The answer to everything else. It does not say what was wrong.
+/// The response to every other request. It does not reveal what was wrong.
 pub(super) const NOT_FOUND: &str = "HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
 
-/// How many bytes follow the head of an answer; as an error, what else it says.
+/// Returns the content length of a response. For any other response, the error is what it says.
 pub(super) fn promised(head: &[u8]) -> Result<u64, String> {
     let text = String::from_utf8_lossy(head);
     let mut lines = text.lines();
@@ -47,8 +47,7 @@ pub(super) fn promised(head: &[u8]) -> Result<u64, String> {
         .ok_or_else(|| "it does not say how long it is".to_owned())
 }
 
-/// Reads up to the empty line and no further. The reader should be a buffered one. Fails for heads that are larger than any
-/// of ours, and when the time is over.
+/// Reads up to the empty line and no further. The reader should be buffered. Fails if the head is too large or the deadline passes.
 pub(super) fn read_head(input: &mut impl Read, until: Instant) -> io::Result<Vec<u8>> {
     let mut head = Vec::new();
     let mut byte = [0];

@@ -1,8 +1,8 @@
-//! Files from host to host: a host that has a file serves it to the others, so that it passes the operator's link once.
+//! Peer-to-peer file transfer: a host that has a file serves it to the others, so that it crosses the operator's link only once.
 //!
-//! Both ends are `kk` itself, brought to the hosts over SSH for the time of a run. Plain HTTP is enough between them: what
-//! goes that way is what bundles carry, and nothing of it is secret; each reader knows the digest, which came over SSH, and
-//! believes no byte before all of them have been checked. A token in the path keeps strangers out.
+//! Both ends are `kk` itself, uploaded over SSH for the duration of a run. Plain HTTP is enough between them: they transfer only bundle
+//! content, which is not secret, and each client verifies the whole file against a digest that it received over SSH. A token in the path
+//! keeps other clients out.
 
 mod fetch;
 mod message;
@@ -16,8 +16,8 @@ pub use fetch::{Fetch, PeerFetchError, fetch, longest};
 pub use serve::{Serve, serve};
 pub use token::{PeerToken, TokenError};
 
-/// What `uname -sm` says of the hosts that this program runs on.
+/// Returns the `uname -sm` output of hosts that can run this binary.
 pub fn own_system() -> String {
-    // Linux is all that `kk` is built for; the names of architectures are those of the kernel for both of them.
+    // `kk` is built only for Linux, and Rust names both of its architectures as the kernel does.
     format!("Linux {}", std::env::consts::ARCH)
 }

@@ -1,4 +1,4 @@
-//! The scripts by which a run makes a host a peer, and what they print.
+//! The scripts that set up a host as a peer, and parsers for their output.
 
 use std::net::{IpAddr, SocketAddr};
 use std::time::Duration;
@@ -8,24 +8,24 @@ use crate::host::part::BundleFile;
 use crate::host::part::script::RecordPaths;
 use crate::host::{Script, quote};
 
-/// Ordinary scripts of a peer take no longer.
+/// Timeout for ordinary peer scripts.
 const SHORT: Duration = Duration::from_secs(60);
-/// How long a server may take until it has a port: one that does not start says so at once, and a host that allows one
-/// session at a time never answers.
+/// Timeout for a server to get a port. One that fails to start says so immediately, but a host that allows only one session at a time never
+/// responds.
 const START: Duration = Duration::from_secs(15);
-/// No run takes longer; the server ends with its connection, and by itself when nobody wants anything.
+/// Longer than any run. The server exits with its connection, or by itself when idle.
 const RUN: Duration = Duration::from_secs(7 * 24 * 3600);
 
-/// Where a run keeps what its peers need, on each host.
+/// A run's directory for peer files on each host.
 #[derive(Clone, Debug)]
 pub struct PeerFolder {
     places: RecordPaths,
-    /// Sets this run's directory apart from what killed runs left.
+    /// Distinguishes this run's directory from those left by killed runs.
     run: String,
 }
 
 impl PeerFolder {
-    /// A directory for one run; `run` is a word of letters and digits.
+    /// `run` is an alphanumeric ID of the run.
     pub fn new(places: &RecordPaths, run: &str) -> Self {
         Self { places: places.clone(), run: run.chars().filter(char::is_ascii_alphanumeric).collect() }
     }
@@ -34,12 +34,12 @@ impl PeerFolder {
         format!("{}/peers/{}", self.places.state, self.run)
     }
 
-    /// Where the program is uploaded to.
+    /// Returns the upload path of the binary.
     pub fn program(&self) -> String {
         format!("{}/kk", self.folder())
     }
 
-    /// Makes the directory, takes away those of earlier runs, and says what system the host is.
+    /// Creates the directory, removes those of earlier runs, and prints the host's system.
     pub fn pitch(&self) -> Script {
         let text = format!("{}\nuname -sm", self.prelude());
         Script::new(text, SHORT)
@@ -55,8 +55,8 @@ impl PeerFolder {
         )
     }
 
-    /// Serves for as long as the session lasts, and takes the directory away when it ends. The token is in the script, which
-    /// comes on standard input, and in no argument.
+    /// Serves until the session ends, then removes the directory. The token is in the script, which is sent on standard input, and never in
+    /// an argument.
     pub fn serve(&self, listen: IpAddr, token: &PeerToken) -> Script {
         let text = format!(
             "kk_camp={folder}\n\
@@ -88,7 +88,7 @@ impl PeerFolder {
         Script::new(text, START)
     }
 
-    /// Keeps an upload for others: a link takes no room, and what was uploaded may be moved to its place meanwhile.
+    /// Links an uploaded file for serving. A link takes no disk space, and lets the upload be moved to its destination meanwhile.
     pub fn keep(&self, source: &BundleFile) -> Script {
         let text = format!(
             "{}\nln -f -- {} \"$kk_camp/files/{}\"",
@@ -99,8 +99,8 @@ impl PeerFolder {
         Script::new(text, SHORT)
     }
 
-    /// Fetches a file to where checked uploads lie, as the fetching program has checked it, and keeps it for others;
-    /// [`kept`] reads the answer.
+    /// Fetches a file into the directory of verified uploads, since the fetching binary has verified it, and keeps it for serving. [`kept`]
+    /// parses the output.
     pub fn fetch(&self, source: &BundleFile, from: SocketAddr, token: &PeerToken) -> Script {
         let hex = source.sha256.hex();
         let text = format!(
@@ -117,7 +117,7 @@ impl PeerFolder {
         Script::new(text, longest(source.size) + SHORT)
     }
 
-    /// Takes the directory away.
+    /// Removes the directory.
     pub fn strike(&self) -> Script {
         let state = quote(&self.places.state);
         Script::new(
@@ -127,12 +127,12 @@ impl PeerFolder {
     }
 }
 
-/// Whether a host that fetched a file has it for others.
+/// Whether a host that fetched a file can serve it to others.
 pub fn kept(stdout: &str) -> bool {
     stdout.lines().any(|line| line == "kept")
 }
 
-/// The port that a server told.
+/// Parses the port that a server printed.
 pub fn port(stdout: &str) -> Option<u16> {
     stdout.trim().parse().ok().filter(|port| *port != 0)
 }

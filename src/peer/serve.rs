@@ -1,4 +1,4 @@
-//! The server: what is in one directory, under its digests, for those who know the token.
+//! The server: serves the files of one directory, by digest, to clients that know the token.
 
 use std::fs::File;
 use std::io::{self, BufReader, Write};
@@ -11,32 +11,32 @@ use super::PeerToken;
 use super::message::{NOT_FOUND, asked, found, read_head};
 use crate::disk;
 
-/// More connections at a time are closed unheard. The run that started the server sends it fewer readers than this.
+/// Further concurrent connections are closed without a response. The run that started the server sends it fewer clients than this.
 const MOST_CONNECTIONS: usize = 8;
-/// How long a reader may take to say what it wants.
+/// Timeout for a client's request head.
 const SLOWEST_HEAD: Duration = Duration::from_secs(10);
-/// A reader that has taken nothing for so long is gone.
+/// Write timeout: a client that reads nothing for this long is gone.
 const STALL: Duration = Duration::from_secs(60);
-/// How often it is looked whether somebody has connected: the listener has no other end than its idle one.
+/// Poll interval for new connections. The listener polls, because only its idle timeout ends it.
 const LOOK: Duration = Duration::from_millis(20);
 
 /// What is served, and where.
 pub struct Serve {
-    /// Holds files whose names are their digests, 64 hex digits.
+    /// Contains files named by their digests, 64 hex digits.
     pub folder: PathBuf,
     pub listen: IpAddr,
     pub token: PeerToken,
-    /// Ends when nobody has wanted anything for so long.
+    /// The server exits after being idle for this long.
     pub idle: Duration,
 }
 
-/// Serves on a port that the system chooses, and tells it, until nobody has wanted anything for long.
+/// Serves on a port that the system chooses, until the idle timeout. Calls `told` with the address.
 pub fn serve(options: Serve, told: impl FnOnce(SocketAddr) -> io::Result<()>) -> io::Result<()> {
     let listener = TcpListener::bind((options.listen, 0))?;
     listener.set_nonblocking(true)?;
     told(listener.local_addr()?)?;
     let options = Arc::new(options);
-    // Each connection holds one more count of this.
+    // The reference count tracks the open connections.
     let open = Arc::new(());
     let mut latest = Instant::now();
     while latest.elapsed() < options.idle {
@@ -49,7 +49,7 @@ pub fn serve(options: Serve, told: impl FnOnce(SocketAddr) -> io::Result<()>) ->
                 std::thread::sleep(LOOK);
                 continue;
             }
-            // A connection that ended before it was accepted, or a lack of descriptors that passes.
+            // A connection that closed before it was accepted, or a temporary lack of file descriptors.
             Err(_) => {
                 std::thread::sleep(LOOK);
                 continue;
@@ -61,7 +61,7 @@ pub fn serve(options: Serve, told: impl FnOnce(SocketAddr) -> io::Result<()>) ->
         latest = Instant::now();
         let (options, open) = (options.clone(), open.clone());
         std::thread::Builder::new().spawn(move || {
-            // The reader sees that its file is not whole; nobody reads what a server on a host would say of it.
+            // The client notices an incomplete file, and the server's output on a host is never read.
             let _ = answer(stream, &options.folder, &options.token);
             drop(open);
         })?;
@@ -79,7 +79,7 @@ fn answer(stream: TcpStream, folder: &Path, token: &PeerToken) -> io::Result<()>
     match file {
         Some((mut file, size)) => {
             stream.write_all(found(size).as_bytes())?;
-            // From file to socket inside the kernel.
+            // The kernel copies directly from file to socket.
             io::copy(&mut file, &mut stream).map(drop)
         }
         None => stream.write_all(NOT_FOUND.as_bytes()),

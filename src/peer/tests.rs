@@ -1,4 +1,4 @@
-//! A server and its readers on 127.0.0.1, and servers that lie.
+//! Tests of server and client on 127.0.0.1, including misbehaving servers.
 
 use std::io::{Read, Write};
 use std::net::{IpAddr, Ipv4Addr, SocketAddr, TcpListener, TcpStream};
@@ -8,7 +8,7 @@ use std::time::Duration;
 use super::*;
 use crate::digest::Digest;
 
-/// A server of this directory, for as long as the test lasts.
+/// Serves this directory until the test ends.
 fn server(folder: &Path, token: &PeerToken) -> SocketAddr {
     let (sender, receiver) = std::sync::mpsc::channel();
     let options = Serve {
@@ -21,7 +21,7 @@ fn server(folder: &Path, token: &PeerToken) -> SocketAddr {
     receiver.recv().unwrap()
 }
 
-/// A server that says this to whoever connects first.
+/// Starts a server that sends these bytes to its first client.
 fn liar(said: Vec<u8>) -> SocketAddr {
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
     let address = listener.local_addr().unwrap();
@@ -101,7 +101,7 @@ fn a_server_that_lies_is_not_believed() {
         assert!(error.to_string().contains(told), "{error}");
         assert_eq!(std::fs::read_dir(here.path()).unwrap().count(), 0);
     }
-    // More than was promised is not read.
+    // Bytes beyond the content length are not read.
     fetch(&wanted(liar(answer(5, b"right and more")), &token, b"right", &to)).unwrap();
     assert_eq!(std::fs::read(&to).unwrap(), b"right");
 }

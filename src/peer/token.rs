@@ -1,4 +1,4 @@
-//! The word that readers must know.
+//! The token that authenticates clients.
 
 use std::io::{BufRead, Read};
 
@@ -7,11 +7,11 @@ use secrecy::{ExposeSecret, SecretString};
 
 use crate::digest::to_hex;
 
-/// 128 random bits, as 32 hex digits. They reach both ends over SSH, on standard input and so in no process list.
+/// 128 random bits, as 32 hex digits. Sent to both ends over SSH on standard input, so it is in no process list.
 #[derive(Clone, Debug)]
 pub struct PeerToken(SecretString);
 
-/// What was given is no token, or none can be made.
+/// A token is invalid, or cannot be generated.
 #[derive(Debug, thiserror::Error)]
 pub enum TokenError {
     #[error("this machine provides no random numbers")]
@@ -25,14 +25,14 @@ pub enum TokenError {
 const DIGITS: usize = 32;
 
 impl PeerToken {
-    /// A new one.
+    /// Generates a token.
     pub fn random() -> Result<Self, TokenError> {
         let mut bytes = [0; DIGITS / 2];
         SystemRandom::new().fill(&mut bytes).map_err(|_| TokenError::Random)?;
         Ok(Self(to_hex(&bytes).into()))
     }
 
-    /// The first line of what is read.
+    /// Reads a token from the first line of the input.
     pub fn read(input: impl Read) -> Result<Self, TokenError> {
         let mut line = String::new();
         std::io::BufReader::new(input.take(DIGITS as u64 + 2)).read_line(&mut line)?;
@@ -43,12 +43,12 @@ impl PeerToken {
         }
     }
 
-    /// For requests and for scripts, which are secret themselves.
+    /// Exposes the token for requests and scripts, which are secret themselves.
     pub fn expose(&self) -> &str {
         self.0.expose_secret()
     }
 
-    /// Whether somebody knows it; takes as long wherever the first difference is.
+    /// Compares with the token in constant time.
     pub(super) fn is(&self, said: &str) -> bool {
         let (known, said) = (self.expose().as_bytes(), said.as_bytes());
         known.len() == said.len() && known.iter().zip(said).fold(0, |differing, (a, b)| differing | (a ^ b)) == 0

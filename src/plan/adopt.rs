@@ -1,11 +1,11 @@
-//! The plan of `kk adopt`: a cluster that `kk` did not make becomes one that it knows.
+//! The plan of `kk adopt`, which takes over a cluster that `kk` did not install.
 
 use super::stages::Stages;
 use super::{Order, Plan};
 use crate::install::{Inputs, InstallError, adopt, etcd};
 
-/// Members of etcd go over one by one, each healthy before the next; nodes are marked when all have. Nothing else is touched: what
-/// differs from the cluster file, `kk apply` shows and changes.
+/// Takes over etcd members one by one, each healthy before the next, then marks the nodes. Nothing else changes: `kk apply` shows and fixes
+/// differences from the cluster file.
 pub fn adopt(inputs: &Inputs) -> Result<Plan, InstallError> {
     let cluster = inputs.cluster;
     let mut stages = Stages::in_sequence();

@@ -1,5 +1,5 @@
-//! The plan of a change of an application, as it is shown, approved and run: its images and Helm first, then one stage for each action
-//! of the ledger's state machine. Pure.
+//! The plan of an application change, as it is shown, approved and run: its images and Helm first, then one stage for each action of the
+//! ledger's state machine. Pure.
 
 use super::create::{prepare_harbor, push_images, replicate_harbor};
 use super::stages::{Stages, task};
@@ -9,7 +9,7 @@ use crate::host::Step;
 use crate::install::{Inputs, InstallError, application, runtime};
 use crate::ledger::{self, Action, BackupPart, Purpose};
 
-/// What must be there before an application: its images in the registry, and Helm.
+/// An application's prerequisites: its images in the registry, and Helm.
 #[derive(Debug, Default)]
 pub struct Supply {
     accounts: Vec<OperatorWork>,
@@ -36,7 +36,7 @@ impl Supply {
         Ok(supply)
     }
 
-    /// For any other cluster, whose nodes pull from this registry. Helm is there.
+    /// For any other cluster, whose nodes pull from this registry. Helm is already available.
     pub fn from_registry(images: Option<PushImages>) -> Self {
         let images = images.map(|images| OperatorWork::PushImages(Box::new(images)));
         Self { images: images.into_iter().collect(), ..Self::default() }
@@ -78,12 +78,12 @@ pub fn with_step(mut plan: Plan, name: &str, host: &str, step: Step) -> Plan {
     plan
 }
 
-/// `store/db, volume/uploads`
+/// Joins the keys of the parts: `store/db, volume/uploads`.
 pub fn keys<'a>(parts: impl IntoIterator<Item = &'a BackupPart>) -> String {
     parts.into_iter().map(BackupPart::key).collect::<Vec<_>>().join(", ")
 }
 
-/// What an action does, for people.
+/// Returns the human-readable title of an action.
 pub fn title(action: &Action, plan: &ledger::Plan) -> String {
     let version = plan.version.as_ref().map_or("", |version| version.name());
     match action {

@@ -1,5 +1,5 @@
-//! What a plan would change, stage by stage, hosts with the same work together: for programs as it is, and what
-//! [`super::preview`] makes text of. Pure; of what is secret nothing is in it but where it would lie.
+//! What a plan would change, stage by stage, with hosts grouped by identical work. Serves as machine-readable output and as the input of
+//! [`super::preview`]. Pure. Of secrets it contains only their paths.
 
 use serde::{Deserialize, Serialize};
 
@@ -12,51 +12,51 @@ use crate::install::registry::PlacedImage;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct StageChange {
-    /// Where several plans are run one after the other: which one it is of, as a dry run heads it.
+    /// If several plans run in sequence: the heading of this stage's plan in a dry run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub plan: Option<String>,
-    /// Its place in its plan, counted from 1.
+    /// The stage's position in its plan, starting at 1.
     pub number: usize,
     pub name: String,
     pub title: String,
-    /// Names of the stages that must be done everywhere first.
+    /// Names of the stages that must first finish on all hosts.
     pub after: Vec<String>,
     pub order: Order,
     pub work: Vec<PlannedWork>,
 }
 
-/// What hosts would do.
+/// The work of a group of hosts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct PlannedWork {
-    /// None: the machine that kk runs on.
+    /// Empty for the machine that runs kk.
     pub hosts: Vec<String>,
     pub steps: Vec<StepChange>,
 }
 
-/// A step that does not hold.
+/// A step that is not satisfied yet.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct StepChange {
-    /// As the journal names it; what this machine does has none here.
+    /// The step's ID in the journal; `None` for work on this machine.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub id: Option<String>,
     pub title: String,
     pub parts: Vec<PartChange>,
 }
 
-/// A part of a step that does not hold.
+/// A part of a step that is not satisfied yet.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct PartChange {
     /// "file /etc/sysctl.d/99-kk.conf".
     pub what: String,
-    /// How a file would change whose content may be shown: lines of a unified difference.
+    /// The lines of a unified diff, for a file whose content may be shown.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub difference: Vec<String>,
 }
 
-/// What a plan would change of what the hosts say, without the stages that would change nothing.
+/// Returns the stages that would change something, given the survey of the hosts.
 pub fn changes(plan: &Plan, survey: &Survey) -> Vec<StageChange> {
     let stages = plan.stages.iter().enumerate().map(|(place, stage)| StageChange {
         plan: None,
@@ -70,7 +70,7 @@ pub fn changes(plan: &Plan, survey: &Survey) -> Vec<StageChange> {
     stages.filter(|stage| !stage.work.is_empty()).collect()
 }
 
-/// Hosts that would do the same, together, in the order of their first; without those that have nothing to do.
+/// Groups hosts with identical work, ordered by each group's first host. Omits hosts with nothing to do.
 fn same_work(stage_place: usize, stage: &Stage, survey: &Survey) -> Vec<PlannedWork> {
     let mut groups: Vec<PlannedWork> = Vec::new();
     for (place, task) in stage.tasks.iter().enumerate() {
@@ -115,7 +115,7 @@ fn parts(step: &Step, findings: &[PartFinding]) -> Vec<PartChange> {
     differing.collect()
 }
 
-/// `None` where nothing is left to do.
+/// Returns the change for work on the operator's machine, or `None` if nothing is left to do.
 fn operators(work: &OperatorWork, found: Option<&OperatorFinding>) -> Option<StepChange> {
     if found == Some(&OperatorFinding::Holds) {
         return None;
@@ -160,7 +160,7 @@ fn push(work: &PushImages, found: Option<&OperatorFinding>) -> Option<StepChange
 }
 
 impl Order {
-    /// How hosts go through a stage, where that is worth a word.
+    /// Describes the order in which hosts run a stage, if it is worth mentioning.
     pub(super) fn note(self) -> Option<&'static str> {
         match self {
             Self::OneByOne => Some("one host at a time"),

@@ -1,5 +1,5 @@
-//! The plans of an installation: which steps on which hosts, and what waits for what. [`create`] goes all the way; [`init_os`] and
-//! [`init_registry`] are its first stages, which a later installation finds done.
+//! The plans of an installation: the steps for each host, and their dependencies. [`create`] is the full plan. [`init_os`] and
+//! [`init_registry`] are its first stages, which a later installation finds already done.
 
 use super::endpoint::endpoint;
 use super::settings::settings;
@@ -12,10 +12,10 @@ use crate::install::{
     Inputs, InstallError, concerns, dns, exporter, kubernetes, network, nodes, os, packages, registry, runtime,
 };
 
-/// The stages of `kk create cluster` and `kk add nodes`, from bare hosts to a cluster that is ready.
+/// The stages of `kk create cluster` and `kk add nodes`, from bare hosts to a ready cluster.
 ///
-/// The registry and its images go ahead of everything that pulls; hosts get their binaries meanwhile. In a cluster that
-/// stands, what new hosts ask of the others is done one host at a time, and each answers before the next one.
+/// The registry and its images come before everything that pulls; hosts get their binaries meanwhile. In an existing cluster, the changes
+/// that new hosts require on the others are made one host at a time, and each must respond before the next.
 pub fn create(inputs: &Inputs, push_images: bool) -> Result<Plan, InstallError> {
     let mut stages = Stages::default();
     let cluster = inputs.cluster;
@@ -76,7 +76,7 @@ pub fn create(inputs: &Inputs, push_images: bool) -> Result<Plan, InstallError> 
         .stage("auto-renew", "Configure certificate renewal")
         .after(&[init, joined])
         .try_each(cluster.control_planes(), |host| kubernetes::auto_renew(cluster, inputs.templates, host).map(Some))?;
-    // Where the first control plane of the file has only now become a node, hosts that are none are led to it too.
+    // If the file's first control plane has only just joined, hosts that are not nodes are also pointed to it.
     let moved = cluster.control_planes().first().is_some_and(|host| host.name != first.name);
     let grows = standing && nodes().any(|host| !inputs.is_node(host));
     let order = if grows { Order::OneByOne } else { Order::Parallel };
@@ -97,14 +97,14 @@ pub fn create(inputs: &Inputs, push_images: bool) -> Result<Plan, InstallError> 
     Ok(stages.plan(cluster))
 }
 
-/// The proof that the cluster works for pods.
+/// Adds the probe that verifies that the cluster works for pods.
 pub(super) fn probe(stages: &mut Stages, inputs: &Inputs, after: &[StageId]) {
     let arch = |host: &Host| inputs.hosts.get(&host.name).map(|found| found.arch.clone());
     let probe = network::probe(inputs.cluster, Some(inputs.inventory), arch);
     stages.stage("probe", "Check the pod network").after(after).operator([OperatorWork::Probe(probe)]);
 }
 
-/// The end of a plan for a cluster that runs and whose API does not answer: what follows depends on what it says.
+/// Ends the plan early for a running cluster whose API server does not respond, because the remaining stages depend on its responses.
 fn wait_for_api(mut stages: Stages, inputs: &Inputs, init: StageId) -> Result<Plan, InstallError> {
     let nodes: Vec<&Host> = inputs.cluster.nodes().into_iter().filter(|host| inputs.is_node(host)).collect();
     let endpoint = endpoint(&mut stages, inputs, &nodes, &[init], Order::Parallel)?;
@@ -115,18 +115,18 @@ fn wait_for_api(mut stages: Stages, inputs: &Inputs, init: StageId) -> Result<Pl
     Ok(stages.plan(inputs.cluster))
 }
 
-/// The images that a node needs at once, by the names in the bundle.
+/// Returns the images that a node needs immediately, by their names in the bundle.
 pub(super) fn images_of(inputs: &Inputs, host: &Host) -> Result<Vec<String>, InstallError> {
     concerns::images_of(inputs.cluster, host).iter().map(|needed| image_of(inputs, needed)).collect()
 }
 
-/// The image that serves a need, by its name in the bundle.
+/// Returns the bundle's name for a needed image.
 pub(super) fn image_of(inputs: &Inputs, needed: &Needed) -> Result<String, InstallError> {
     let found = needed.in_bundle(inputs.inventory);
     found.ok_or_else(|| InstallError::MissingImage { reference: needed.describe() })
 }
 
-/// All images of the bundle, into the registry that the cluster file names.
+/// Pushes all images of the bundle to the cluster file's registry.
 pub(super) fn push_images(inputs: &Inputs) -> Result<Vec<OperatorWork>, InstallError> {
     let images = registry::all_places(inputs.cluster, &inputs.inventory.images)?;
     let instances = registry::instances(inputs.cluster, inputs.registry, inputs.keys).into_iter();
@@ -137,7 +137,7 @@ pub(super) fn push_images(inputs: &Inputs) -> Result<Vec<OperatorWork>, InstallE
     Ok(push.collect())
 }
 
-/// What each Harbor must have before anybody pushes or pulls.
+/// Sets up each Harbor before the first push or pull.
 pub(super) fn prepare_harbor(inputs: &Inputs) -> Result<Vec<OperatorWork>, InstallError> {
     let Inputs { cluster, registry: accounts, keys, .. } = *inputs;
     if accounts.harbor.is_none() {
@@ -153,7 +153,7 @@ pub(super) fn prepare_harbor(inputs: &Inputs) -> Result<Vec<OperatorWork>, Insta
     Ok(each.map(|instance| manage(instance, RegistryTask::PrepareHarbor(wanted.clone()))).collect())
 }
 
-/// Two Harbors send each other what is pushed to one of them.
+/// Sets up replication between two Harbors, in both directions.
 pub(super) fn replicate_harbor(inputs: &Inputs) -> Vec<OperatorWork> {
     let peers = registry::harbor::peers(inputs.cluster, inputs.registry, inputs.keys).into_iter();
     peers.map(|(instance, peer)| manage(instance, RegistryTask::ReplicateHarbor(peer))).collect()
@@ -165,7 +165,7 @@ pub(super) fn manage(instance: registry::Instance, task: RegistryTask) -> Operat
     OperatorWork::ManageRegistry(Box::new(ManageRegistry { registry: access, runs_on, task }))
 }
 
-/// The operating systems of these hosts.
+/// Adds the stage that prepares the operating system of these hosts.
 pub(super) fn systems(stages: &mut Stages, inputs: &Inputs, hosts: &[&Host]) -> Result<StageId, InstallError> {
     let names = os::etc_hosts::all(inputs.cluster);
     let installed = stages
@@ -177,7 +177,7 @@ pub(super) fn systems(stages: &mut Stages, inputs: &Inputs, hosts: &[&Host]) -> 
         .try_each(hosts.iter().copied(), |host| os::configure(inputs, &names, host).map(Some))
 }
 
-/// What monitoring reads of hosts, or nothing of it where there is no monitoring any more.
+/// Installs the host exporters for monitoring, or removes them if monitoring is disabled.
 pub(super) fn exporters(stages: &mut Stages, inputs: &Inputs) -> Result<StageId, InstallError> {
     let wanted = inputs.cluster.spec.monitoring.enabled;
     let title = if wanted { "Install node_exporter" } else { "Remove node_exporter" };
@@ -187,17 +187,17 @@ pub(super) fn exporters(stages: &mut Stages, inputs: &Inputs) -> Result<StageId,
     })
 }
 
-/// Where nodes get images from.
+/// The stages that make images available to nodes.
 pub(super) struct NodeImages {
-    /// The registry that the cluster runs is there.
+    /// Installs the cluster's registry.
     pub registry: StageId,
-    /// It knows nodes and operator.
+    /// Creates the accounts of the nodes and the operator.
     pub accounts: StageId,
-    /// The bundle's images are in it, or in the site's own.
+    /// Pushes the bundle's images to that registry, or to an external one.
     pub pushed: StageId,
 }
 
-/// The registry that the cluster runs, and the bundle's images in it or in the site's own.
+/// Installs the cluster's registry, and pushes the bundle's images to it or to an external one.
 pub(super) fn registries(stages: &mut Stages, inputs: &Inputs, push_images: bool) -> Result<NodeImages, InstallError> {
     let registry = stages
         .stage("registry", "Install the registry")
@@ -214,7 +214,7 @@ pub(super) fn registries(stages: &mut Stages, inputs: &Inputs, push_images: bool
     stages.stage("administrator", "Save the password of Harbor's administrator").after(&[accounts]).operator(kept);
     let work = if push_images { self::push_images(inputs)? } else { Vec::new() };
     let pushed = stages.stage("push", "Push images to the registry").after(&[registry, accounts]).operator(work);
-    // After the push, which brings both the same.
+    // Runs after the push, which gives both the same images.
     stages
         .stage("replication", "Set up replication between both Harbors")
         .after(&[accounts, pushed])
@@ -222,22 +222,22 @@ pub(super) fn registries(stages: &mut Stages, inputs: &Inputs, push_images: bool
     Ok(NodeImages { registry, accounts, pushed })
 }
 
-/// How far etcd is.
+/// The etcd stages that other stages depend on.
 pub(super) struct EtcdProgress {
     pub started: StageId,
     pub joined: StageId,
     pub followed: StageId,
 }
 
-/// All of etcd but its start.
+/// Installs etcd without starting it.
 pub(super) fn install_etcd(stages: &mut Stages, inputs: &Inputs) -> Result<StageId, InstallError> {
     stages
         .stage("etcd-install", "Install etcd")
         .try_each(inputs.cluster.hosts_of(Role::Etcd), |host| etcd::install(inputs, host).map(Some))
 }
 
-/// Members that need each other to come up are started together, those that all run one by one; then new ones join
-/// them, each through one that was there, and each whole before the next.
+/// Starts members together if they need each other for quorum, and one by one if all already run. Then new members join one at a time, each
+/// through an existing member, and each healthy before the next.
 pub(super) fn etcd(stages: &mut Stages, inputs: &Inputs, installed: StageId) -> Result<EtcdProgress, InstallError> {
     let cluster = inputs.cluster;
     let hosts = cluster.hosts_of(Role::Etcd);
@@ -271,15 +271,14 @@ pub(super) fn etcd(stages: &mut Stages, inputs: &Inputs, installed: StageId) -> 
     Ok(EtcdProgress { started, joined, followed })
 }
 
-/// The stages of `kk init os`: all hosts as `kk create cluster` wants them before it brings anything there.
+/// The stages of `kk init os`: prepares all hosts as `kk create cluster` does before it installs anything.
 pub fn init_os(inputs: &Inputs) -> Result<Plan, InstallError> {
     let mut stages = Stages::default();
     systems(&mut stages, inputs, &inputs.cluster.spec.hosts.iter().collect::<Vec<_>>())?;
     Ok(stages.plan(inputs.cluster))
 }
 
-/// The stages of `kk init registry`: the hosts of role registry, and no other one; with the bundle's images where they
-/// are to be pushed.
+/// The stages of `kk init registry`: only the hosts with the registry role. With `push_images`, also pushes the bundle's images.
 pub fn init_registry(inputs: &Inputs, push_images: bool) -> Result<Plan, InstallError> {
     let mut stages = Stages::default();
     systems(&mut stages, inputs, &inputs.cluster.registry_hosts())?;

@@ -1,4 +1,4 @@
-//! What on hosts is no longer as `kk` left it. Pure: which parts of a plan are compared, and how a difference reads.
+//! Drift: changes on hosts since `kk` configured them. Pure: selects the parts of a plan to compare, and describes the differences.
 
 use std::collections::BTreeMap;
 
@@ -7,11 +7,11 @@ use super::survey::{PartFinding, StepPlace, Survey};
 use super::{Order, Plan, Stage, Task};
 use crate::host::{Part, Step};
 
-/// Of a plan, what is on hosts and can be held against it: files, lines, directories, links, binaries, archives and units. By
-/// host, each in one step, so that one round trip looks at all of a host.
+/// Extracts the parts of a plan that can be compared with hosts: files, lines, directories, links, binaries, archives and units. Each host
+/// gets a single step, so one round trip checks all of it.
 ///
-/// Of commands those are compared that read a document, such as the settings of a kubelet: it says what is to be. What others bring
-/// about is Kubernetes' state, which the other concerns of a status tell.
+/// Commands are compared only if they read a document with the desired state, such as a kubelet's settings. Other commands change
+/// Kubernetes state, which the other status checks cover.
 pub fn managed(plan: &Plan) -> BTreeMap<String, Plan> {
     let mut parts: BTreeMap<&str, Vec<&Part>> = BTreeMap::new();
     for task in plan.stages.iter().flat_map(|stage| &stage.tasks) {
@@ -35,7 +35,7 @@ pub fn managed(plan: &Plan) -> BTreeMap<String, Plan> {
     parts.into_iter().map(|(host, parts)| (host.to_owned(), whole(host, parts))).collect()
 }
 
-/// Several steps see to the same directory, and one look at it is enough. Of equals the last stays, which has the last word.
+/// Deduplicates parts, because several steps manage the same directory. Keeps the last, which takes precedence.
 fn once(parts: Vec<&Part>) -> Vec<Part> {
     let last: BTreeMap<String, usize> =
         parts.iter().enumerate().map(|(index, part)| (part.describe(), index)).collect();
@@ -43,8 +43,8 @@ fn once(parts: Vec<&Part>) -> Vec<Part> {
     parts.into_iter().enumerate().filter_map(keep).collect()
 }
 
-/// How a host's part of [`managed`] came out: a line for each difference, or one that there is none; and the parts whose
-/// check got no answer.
+/// Returns the result of a host's part of [`managed`]: a line per difference, or one line saying that there is none. Also returns the parts
+/// whose check got no response.
 pub fn lines(host: &str, plan: &Plan, survey: &Survey) -> (Vec<StatusLine>, Vec<UnknownCheck>) {
     let steps = plan.stages.iter().flat_map(|stage| &stage.tasks).filter_map(|task| match task {
         Task::Host { host: whose, steps } if whose == host => steps.first(),

@@ -1,11 +1,11 @@
-//! The stages that lead hosts to the endpoint of the API.
+//! The stages that point hosts to the API endpoint.
 
 use super::Order;
 use super::stages::{StageId, Stages};
 use crate::cluster::Host;
 use crate::install::{Inputs, InstallError, endpoint};
 
-/// Leads these hosts to the endpoint. A virtual IP is raised before anybody is led to it.
+/// Points these hosts to the endpoint. A virtual IP is brought up before any host uses it.
 pub(super) fn endpoint(
     stages: &mut Stages,
     inputs: &Inputs,

@@ -6,17 +6,17 @@ use crate::cluster::{Cluster, Host, Role};
 use crate::install::etcd::{self, Restore, SnapshotName};
 use crate::install::nodes;
 
-/// A snapshot of this name on one host.
+/// Plans a snapshot with this name on one host.
 pub fn snapshot_etcd(cluster: &Cluster, host: &str, name: &SnapshotName) -> Plan {
     let mut stages = Stages::default();
     stages.stage("snapshot", "Take a snapshot of etcd").on(host, [etcd::snapshot(cluster, name)]);
     stages.plan(cluster)
 }
 
-/// Every member is recreated from a snapshot.
+/// Recreates every member from a snapshot.
 ///
-/// Nothing is stopped before every member's host has verified the snapshot. API servers stop first and start last: one
-/// that ran meanwhile would serve from its memory what etcd no longer has.
+/// Nothing stops before every member's host has verified the snapshot. API servers stop first and start last, because a running one would
+/// serve cached data that etcd no longer has.
 pub fn restore_etcd(cluster: &Cluster, restore: &Restore) -> Plan {
     let members = || cluster.etcd_hosts();
     let control_planes = || cluster.control_planes();

@@ -1,4 +1,4 @@
-//! Which certificates there are, how long they are valid, and whether what runs uses them. Pure.
+//! A site's certificates: when they expire, and whether running services use them. Pure.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -10,7 +10,6 @@ use crate::install::certs::{Authority, Certificate, CertificateName, SeenCertifi
 use crate::install::concerns;
 use crate::quantity;
 
-/// Seconds of a day.
 const DAY: i64 = 86_400;
 
 /// Everything that is known of a site's certificates.
@@ -18,17 +17,17 @@ const DAY: i64 = 86_400;
 #[serde(rename_all = "camelCase")]
 pub struct Expiry {
     pub cluster: String,
-    /// When it was looked, in seconds since 1970.
+    /// Time of the check, in seconds since 1970.
     pub checked: i64,
-    /// What ends within so many seconds is told of.
+    /// Certificates that expire within this many seconds are reported.
     pub within: i64,
     /// By host, those of the operator's machine first.
     pub certificates: Vec<CertificateRow>,
-    /// Hosts that could not be looked at.
+    /// Hosts that could not be inspected.
     pub unseen: Vec<UnseenHost>,
 }
 
-/// One certificate at one place.
+/// One certificate at one location.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct CertificateRow {
@@ -36,16 +35,16 @@ pub struct CertificateRow {
     /// `None`: the operator's machine.
     pub host: Option<String>,
     pub file: String,
-    /// `2027-11-25 21:56:18 UTC`; `None` where the file cannot be read.
+    /// `2027-11-25 21:56:18 UTC`; `None` if the file is unreadable.
     pub expires: Option<String>,
-    /// When it ends, in seconds since 1970.
+    /// Expiry time, in seconds since 1970.
     pub not_after: Option<i64>,
     pub days_left: Option<i64>,
-    /// The common name of the authority.
+    /// The common name of the CA.
     pub authority: Option<String>,
     pub state: CertificateValidity,
     pub used: CertificateUse,
-    /// Why it cannot be read.
+    /// Why the file is unreadable.
     pub problem: Option<String>,
     #[serde(skip)]
     pub renewable: Option<CertificateName>,
@@ -56,27 +55,27 @@ pub struct CertificateRow {
 #[serde(rename_all = "kebab-case")]
 pub enum CertificateValidity {
     Valid,
-    /// Within the limit.
+    /// Expires within the limit.
     Expiring,
     Expired,
     Unreadable,
 }
 
-/// Whether what runs uses what is there.
+/// Whether the running service uses the certificate on disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum CertificateUse {
     Yes,
-    /// What uses it began before the file was written.
+    /// The service started before the file was written.
     BeganBefore,
-    /// Another certificate is shown on the port.
+    /// The port serves a different certificate.
     OtherShown,
     NotRunning,
-    /// There is nothing that keeps it, or it cannot be told.
+    /// No process keeps it loaded, or its use cannot be determined.
     Unknown,
 }
 
-/// A host that could not be looked at.
+/// A host that could not be inspected.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct UnseenHost {
     pub host: String,
@@ -91,16 +90,16 @@ pub struct OwnCertificate {
     pub certificate: Result<Certificate, String>,
 }
 
-/// What was found on one host.
+/// The certificates found on one host.
 #[derive(Debug)]
 pub struct HostCertificates {
     pub name: String,
     pub seen: Result<SeenCertificates, String>,
-    /// Name → what is shown on its port, where that could be asked.
+    /// Name → the certificates served on its port, if the port could be queried.
     pub shown: BTreeMap<CertificateName, Vec<Certificate>>,
 }
 
-/// Puts together what was found. `now` is the operator's clock, in seconds since 1970.
+/// Builds the expiry report. `now` is the operator's clock, in seconds since 1970.
 pub fn expiry(cluster: &str, own: Vec<OwnCertificate>, hosts: &[HostCertificates], now: i64, within: i64) -> Expiry {
     let state = |not_after: i64| match not_after - now {
         left if left <= 0 => CertificateValidity::Expired,
@@ -170,13 +169,13 @@ fn used(
 }
 
 impl Expiry {
-    /// How many have expired, and how many will within the limit.
+    /// Returns how many certificates have expired, and how many will within the limit.
     pub fn count(&self) -> (usize, usize) {
         let of = |state| self.certificates.iter().filter(|row| row.state == state).count();
         (of(CertificateValidity::Expired), of(CertificateValidity::Expiring))
     }
 
-    /// What to do about those that have expired or will within the limit.
+    /// Returns hints for certificates that have expired or will within the limit.
     pub fn remedies(&self, cluster_file: &Path) -> Vec<String> {
         let (supplied, own): (Vec<&CertificateRow>, Vec<&CertificateRow>) =
             self.certificates.iter().filter(|row| row.is_ending()).partition(|row| row.is_supplied());
@@ -188,13 +187,13 @@ impl Expiry {
         renew.into_iter().chain(replace).collect()
     }
 
-    /// Those that cannot be read, with host and file.
+    /// Returns the unreadable certificates, with host and file.
     pub fn unreadable(&self) -> Vec<String> {
         let rows = self.certificates.iter().filter_map(|row| row.problem.as_ref().map(|problem| (row, problem)));
         rows.map(|(row, problem)| format!("{}: {}: {problem}", row.place(), row.file)).collect()
     }
 
-    /// Those that what runs does not use.
+    /// Returns the certificates that their services do not use.
     pub fn unused(&self) -> Vec<&CertificateRow> {
         let not = [CertificateUse::BeganBefore, CertificateUse::OtherShown, CertificateUse::NotRunning];
         self.certificates.iter().filter(|row| not.contains(&row.used)).collect()
@@ -202,7 +201,7 @@ impl Expiry {
 }
 
 impl CertificateRow {
-    /// Whether it has to be replaced by hand: another CA than the site's signed it for the registry.
+    /// Whether it must be replaced manually: a registry certificate signed by a CA other than the site's.
     pub fn is_supplied(&self) -> bool {
         self.name == CertificateName::Registry.as_str()
             && self.authority.as_deref().is_some_and(|issuer| issuer != Authority::RegistryCa.common_name())
@@ -270,7 +269,7 @@ mod tests {
                 seen: Ok(seen),
                 shown: BTreeMap::from([
                     (CertificateName::Apiserver, vec![certificate("kubernetes-ca", 365)]),
-                    // One of its two services shows an old one.
+                    // One of its two services still serves an old certificate.
                     (
                         CertificateName::Registry,
                         vec![certificate("kk-registry-ca", 3650), certificate("kk-registry-ca", 3)],

@@ -9,7 +9,6 @@ use crate::install::drain::{self, Goal};
 use crate::install::runtime::{self, migrate};
 use crate::install::{Inputs, InstallError, nodes};
 
-/// Which nodes move.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodesToMigrate {
     All,
@@ -18,7 +17,7 @@ pub enum NodesToMigrate {
 }
 
 impl NodesToMigrate {
-    /// The nodes of a cluster; control planes first.
+    /// Returns the selected nodes, control planes first.
     pub fn nodes(self, cluster: &Cluster) -> Vec<&Host> {
         let is_control_plane = |host: &&Host| cluster.has_role(&host.name, Role::ControlPlane);
         let (first, then): (Vec<&Host>, Vec<&Host>) = cluster.nodes().into_iter().partition(is_control_plane);
@@ -30,9 +29,9 @@ impl NodesToMigrate {
     }
 }
 
-/// Nodes leave Docker for containerd, one after the other: each is drained, and takes pods again before the next one is touched.
+/// Migrates nodes from Docker to containerd one at a time. Each is drained, and uncordoned before the next one starts.
 ///
-/// Every node is in the plan, whatever it has: one on which a run was cut off tells of neither runtime.
+/// Every node is in the plan regardless of its runtime, because a node whose migration was interrupted reports neither.
 pub fn migrate(inputs: &Inputs, which: NodesToMigrate, drain: Duration, force: bool) -> Result<Plan, InstallError> {
     let (cluster, goal) = (inputs.cluster, Goal::Runtime("containerd"));
     let lead = &inputs.first_control_plane()?.name;

@@ -30,7 +30,7 @@ pub enum LeaveRefusal {
         name: String,
         healthy: usize,
         left: usize,
-        /// Members that stay and do not answer.
+        /// Remaining members that do not respond.
         down: Vec<String>,
     },
     #[error("{} on {name} have no controller that would start them again elsewhere", count(pods.len()))]
@@ -61,7 +61,7 @@ impl LeaveRefusal {
         }
     }
 
-    /// Further lines, each a finding of its own.
+    /// Returns additional lines, one per finding.
     pub fn details(&self) -> &[String] {
         match self {
             Self::BarePods { pods, .. } => pods,
@@ -70,7 +70,7 @@ impl LeaveRefusal {
     }
 }
 
-/// What the cluster file alone forbids.
+/// Runs the checks that need only the cluster file.
 pub fn may_leave(cluster: &Cluster, name: &str) -> Result<(), LeaveRefusal> {
     let named = || name.to_owned();
     if cluster.host(name).is_none() {
@@ -91,7 +91,7 @@ pub fn may_leave(cluster: &Cluster, name: &str) -> Result<(), LeaveRefusal> {
     Ok(())
 }
 
-/// What may be done and should be known.
+/// Returns warnings about a removal that is allowed.
 pub fn warnings(cluster: &Cluster, name: &str) -> Vec<String> {
     let rest = cluster.without(name);
     let mut warnings = Vec::new();
@@ -108,7 +108,7 @@ pub fn warnings(cluster: &Cluster, name: &str) -> Vec<String> {
     warnings
 }
 
-/// What the hosts as they are now forbid.
+/// Runs the checks that depend on the current state of the hosts.
 pub fn may_leave_now(leaving: &Leaving) -> Result<(), LeaveRefusal> {
     if leaving.cluster.etcd_hosts().iter().any(|host| host.name == leaving.name) {
         let Some(etcd) = leaving.etcd else { return Err(LeaveRefusal::Silent) };
@@ -121,7 +121,7 @@ pub fn may_leave_now(leaving: &Leaving) -> Result<(), LeaveRefusal> {
     Ok(())
 }
 
-/// A change of members needs a majority of those that there are; and those that stay must have one of their own.
+/// A membership change needs a quorum of the current members, and the remaining members must have a quorum too.
 fn keeps_majority(leaving: &Leaving, members: &[EtcdMember]) -> Result<(), LeaveRefusal> {
     let voters: Vec<&EtcdMember> = members.iter().filter(|member| !member.learner).collect();
     let healthy = voters.iter().filter(|member| member.healthy).count();

@@ -1,4 +1,4 @@
-//! A host that leaves its cluster: whether it may, and the plan of `kk delete node`.
+//! Removing a host from its cluster: the safety checks, and the plan of `kk delete node`.
 
 mod guard;
 mod steps;
@@ -21,36 +21,36 @@ use crate::install::templates::Templates;
 pub use guard::{LeaveRefusal, may_leave, may_leave_now, warnings};
 pub use steps::leave;
 
-/// Everything that is known of a host that is to leave.
+/// The inputs for removing a host.
 pub struct Leaving<'a> {
-    /// The cluster as the file has it: with the host.
+    /// The cluster as in the file, including the host.
     pub cluster: &'a Cluster,
     pub name: &'a str,
-    /// The host is gone permanently: nothing is done on it.
+    /// The host is permanently gone, so nothing runs on it.
     pub gone: bool,
-    /// Pods that nothing will start again elsewhere are deleted too.
+    /// Also delete pods that no controller recreates.
     pub force: bool,
-    /// How long emptying the node may take.
+    /// Timeout for draining the node.
     pub drain: Duration,
-    /// The control plane from which the cluster is worked on: one that stays.
+    /// The remaining control plane from which the removal is run.
     pub lead: &'a str,
-    /// What etcd says of its members.
+    /// The members that etcd reports.
     pub etcd: Option<&'a EtcdView>,
-    /// What the cluster says of its settings; `None` where its API does not answer.
+    /// The cluster's live settings; `None` if its API server does not respond.
     pub live: Option<&'a LiveCluster>,
     /// The pods on the node.
     pub pods: &'a [PodOnNode],
-    /// The firewalls of the hosts that answer.
+    /// The firewalls of the reachable hosts.
     pub firewalls: BTreeMap<String, HostFirewall>,
     pub templates: &'a Templates,
-    /// The operator's access to what is left.
+    /// The operator's kubeconfig for the remaining cluster.
     pub kubeconfig: Option<(PathBuf, SecretString)>,
 }
 
 /// etcd as one of its members sees it.
 #[derive(Clone, Debug)]
 pub struct EtcdView {
-    /// The host that was asked: one that stays.
+    /// The remaining host that was queried.
     pub via: String,
     pub members: Vec<EtcdMember>,
 }

@@ -9,11 +9,10 @@ use crate::install::{InstallError, drain, endpoint, nodes, os, remove};
 use crate::plan::stages::{StageId, Stages};
 use crate::plan::{Order, Plan, renew};
 
-/// The node is emptied, etcd and Kubernetes forget it, the host is cleaned, and all others follow. What others follow is
-/// the cluster file without the host, so that a create with that file has nothing to change.
+/// Drains the node, removes it from etcd and Kubernetes, cleans the host, and updates all other hosts. They get the cluster file without
+/// the host, so that a create with that file changes nothing.
 ///
-/// Each stage waits for the one before. Every step holds or is made to hold: a run that was cut off is continued by the
-/// same command.
+/// The stages run in sequence. Every step is idempotent, so the same command resumes an interrupted run.
 pub fn leave(leaving: &Leaving) -> Result<Plan, InstallError> {
     let (before, name) = (leaving.cluster, leaving.name);
     let after = before.without(name);
@@ -23,8 +22,8 @@ pub fn leave(leaving: &Leaving) -> Result<Plan, InstallError> {
     let [was_control_plane, was_member] = [Role::ControlPlane, Role::Etcd].map(|role| before.has_role(name, role));
     let mut stages = Stages::in_sequence();
 
-    // Hosts that reach the API through this control plane alone are led to another one before it ends; where it has ended
-    // already, before anything is asked of the API.
+    // Hosts that reach the API only through this control plane switch to another one before it stops. If it is already gone, they switch
+    // before the first API call.
     let led_there = was_control_plane && before.endpoint_address() == host.internal_ipv4();
     if led_there && leaving.gone {
         endpoint_elsewhere(&mut stages, &after);
@@ -77,7 +76,7 @@ pub fn leave(leaving: &Leaving) -> Result<Plan, InstallError> {
             .on(leaving.lead, running_settings::records(live, &configuration, None)?);
     }
     if was_control_plane && after.spec.kubernetes.auto_renew_certs {
-        // Each has an hour by its place among them.
+        // Each control plane's renewal hour depends on its position among them.
         stages.stage("auto-renew", "Configure certificate renewal").try_each(after.control_planes(), |host| {
             kubernetes::auto_renew(&after, leaving.templates, host).map(Some)
         })?;
@@ -101,7 +100,7 @@ fn step_of_endpoint(parts: Vec<crate::host::Part>) -> Step {
     Step::new("os/hosts", "Update /etc/hosts", parts)
 }
 
-/// Leads all hosts that stay to a control plane that stays.
+/// Points all remaining hosts to a remaining control plane.
 fn endpoint_elsewhere(stages: &mut Stages, after: &Cluster) {
     stages
         .stage("endpoint", "Point hosts to another control plane")

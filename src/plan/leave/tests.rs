@@ -1,4 +1,4 @@
-//! Who may leave, and what is planned then.
+//! Tests which hosts may leave, and the resulting plans.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ fn member(name: &str, healthy: bool) -> EtcdMember {
     EtcdMember { name: name.into(), peer_urls, learner: false, healthy }
 }
 
-/// etcd with these members, of which those with a `-` do not answer.
+/// Returns an etcd view with these members. Those prefixed with `-` do not respond.
 fn view(members: &[&str]) -> EtcdView {
     let members = members.iter().map(|name| member(name.trim_start_matches('-'), !name.starts_with('-'))).collect();
     EtcdView { via: "node3".into(), members }
