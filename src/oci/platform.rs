@@ -75,7 +75,7 @@ fn is_word(part: &str) -> bool {
     part.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-".contains(&byte))
 }
 
-/// Normalizes the default variant of an architecture.
+/// Returns the variant, or the architecture's default if it is empty.
 fn plain_variant<'a>(arch: &str, variant: &'a str) -> &'a str {
     match (arch, variant) {
         ("arm64", "") => "v8",

@@ -1,4 +1,4 @@
-//! Plans: immutable lists of stages, each of steps on hosts, with no choice left to the executor.
+//! Plans: immutable lists of stages, each made of steps on hosts. They leave no decisions to the executor.
 
 mod adopt;
 pub(crate) mod application;
@@ -54,7 +54,7 @@ pub use saved_plan::{SavedPlan, StageDigest};
 pub use scripts::{Scripts, scripts_after, scripts_before};
 pub use survey::{OperatorFinding, PartFinding, StepPlace, Survey, TaskPlace};
 
-/// What a job will do, in full.
+/// The complete work of a job.
 #[derive(Clone, Debug)]
 pub struct Plan {
     /// Name of the cluster.
@@ -63,7 +63,7 @@ pub struct Plan {
 }
 
 impl Plan {
-    /// The work of all stages.
+    /// Returns the tasks of all stages.
     pub fn tasks(&self) -> impl Iterator<Item = &Task> {
         self.stages.iter().flat_map(|stage| &stage.tasks)
     }
@@ -73,14 +73,14 @@ impl Plan {
         self.tasks().filter_map(Task::host).collect()
     }
 
-    /// The plan without all but these stages. Nobody waits for one that is gone.
+    /// Keeps only these stages, and drops dependencies on the others.
     pub fn only(&mut self, names: &[&str]) {
         let stays = |name: &String| names.contains(&name.as_str());
         self.stages.retain(|stage| stays(&stage.name));
         self.stages.iter_mut().for_each(|stage| stage.after.retain(stays));
     }
 
-    /// The plan without the work on these hosts, and without what others do for them. Stages stay, as others may wait for them.
+    /// Removes the work on these hosts, and the work that other hosts do for them. Stages stay, because others may depend on them.
     pub fn without(&mut self, hosts: &BTreeSet<String>) {
         for stage in &mut self.stages {
             stage.tasks.retain(|task| task.host().is_none_or(|host| !hosts.contains(host)));
@@ -93,28 +93,28 @@ impl Plan {
     }
 }
 
-/// Work that belongs together.
+/// A group of related tasks.
 ///
-/// A host goes through the stages that name it in their order; hosts do not wait for each other, except that a stage
-/// begins only when all stages in `after` are done on all their hosts.
+/// Each host runs its stages in order, independently of other hosts. The exception is `after`: a stage starts only when those stages are
+/// done on all their hosts.
 #[derive(Clone, Debug)]
 pub struct Stage {
     /// Stable name such as `etcd`.
     pub name: String,
     /// "Start etcd".
     pub title: String,
-    /// Names of stages that must be done everywhere first.
+    /// Names of the stages that must first finish on all hosts.
     pub after: Vec<String>,
     pub order: Order,
     pub tasks: Vec<Task>,
 }
 
-/// Whether a stage's tasks run side by side.
+/// Whether a stage's tasks run in parallel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Order {
     Parallel,
-    /// Side by side however few hosts may be worked on at once, since the tasks wait for each other: members of etcd.
+    /// In parallel regardless of the concurrency limit, because the tasks wait for each other, as etcd members do.
     Together,
     OneByOne,
 }
@@ -124,7 +124,7 @@ pub enum Order {
 pub enum Task {
     /// Steps on a host, in order.
     Host { host: String, steps: Vec<Step> },
-    /// Work of the operator's machine.
+    /// Work on the operator's machine.
     Operator(OperatorWork),
 }
 
@@ -137,7 +137,7 @@ impl Task {
         }
     }
 
-    /// The steps on a host; none where it is the operator's machine that works.
+    /// Returns the steps on a host; empty for work on the operator's machine.
     pub fn steps(&self) -> &[Step] {
         match self {
             Self::Host { steps, .. } => steps,
@@ -146,21 +146,21 @@ impl Task {
     }
 }
 
-/// How far an installation goes, from bare hosts on.
+/// How far an installation goes, starting from bare hosts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum InstallExtent {
-    /// The operating systems of all hosts; nothing of a bundle is brought to them.
+    /// Only the operating systems of all hosts. Nothing from a bundle is installed.
     Os,
-    /// The hosts of role registry, as far as a registry that answers.
+    /// The hosts with the registry role, up to a running registry.
     Registry,
     /// A cluster that is ready.
     Cluster,
-    /// What runs on a cluster that stands: its hosts are left as they are.
+    /// Only workloads on an existing cluster. Its hosts are not changed.
     Application,
 }
 
 impl InstallExtent {
-    /// The hosts that are worked on.
+    /// Returns the hosts that are affected.
     pub fn hosts(self, cluster: &Cluster) -> Vec<&Host> {
         match self {
             Self::Os | Self::Cluster | Self::Application => cluster.spec.hosts.iter().collect(),

@@ -1,4 +1,4 @@
-//! The first plan of `kk move`: a cluster that nothing finds any more answers at the new addresses of its hosts.
+//! The first plan of `kk move`: brings an unreachable cluster back up at the new addresses of its hosts.
 
 use super::create::{etcd, install_etcd, systems};
 use super::endpoint::endpoint;
@@ -9,10 +9,10 @@ use crate::install::etcd::moved::{self, EtcdMove, FirstMember};
 use crate::install::etcd::start_moved;
 use crate::install::{Inputs, InstallError, kubernetes};
 
-/// Names and etcd first, then what kubeadm has written on nodes, then the way to the API. All else follows as in an installation,
-/// once the API answers.
+/// Updates names and etcd first, then kubeadm's files on nodes, then the API endpoint. Everything else follows as in an installation, once
+/// the API server responds.
 ///
-/// `inputs` have the hosts of `way.again` as such that have yet to join etcd. `aside`: the name for their former data.
+/// `inputs` must list the hosts of `way.again` as not yet joined to etcd. `aside` is the name under which their old data is kept.
 pub fn moved(inputs: &Inputs, way: Option<&EtcdMove>, aside: &str) -> Result<Plan, InstallError> {
     let (cluster, mut stages) = (inputs.cluster, Stages::default());
     let all: Vec<&Host> = cluster.spec.hosts.iter().collect();
@@ -35,7 +35,7 @@ pub fn moved(inputs: &Inputs, way: Option<&EtcdMove>, aside: &str) -> Result<Pla
     Ok(stages.plan(cluster))
 }
 
-/// The members that etcd has are where the cluster file says, and the others can join them.
+/// Moves the existing etcd members to the cluster file's addresses, so that the others can join them.
 fn etcd_goes_on(
     stages: &mut Stages,
     inputs: &Inputs,
@@ -47,7 +47,7 @@ fn etcd_goes_on(
     let first = stages.stage("etcd-moved", "Start etcd at its new address").after(after);
     let mut tasks = vec![task(lead, [moved::go_on(cluster, lead, way.begin)])];
     if way.begin == FirstMember::Answers {
-        // One after the other, so that a majority finds each other all the while.
+        // One at a time, so that quorum is never lost.
         for host in &way.moved {
             tasks.push(task(lead, [moved::tell(cluster, host)]));
             tasks.push(task(host, [start_moved(inputs, host)?]));

@@ -1,4 +1,4 @@
-//! What the machine does where `kk` runs: work in registries, and files beside the cluster file.
+//! Work on the machine that runs `kk`: registry tasks, and files next to the cluster file.
 
 use std::path::PathBuf;
 
@@ -10,18 +10,18 @@ use crate::image::remove::UnneededImages;
 use crate::install::registry::PlacedImage;
 use crate::probe::ClusterProbe;
 
-/// What the operator's machine does itself.
+/// Work that runs on the operator's machine.
 #[derive(Clone, Debug)]
 pub enum OperatorWork {
-    /// Copies images from the bundle to the registry; what is there is skipped.
+    /// Copies images from the bundle to the registry, skipping those that exist.
     PushImages(Box<PushImages>),
     /// Other work in a registry, which needs no bundle.
     ManageRegistry(Box<ManageRegistry>),
-    /// Keeps a file beside the cluster file, such as the kubeconfig; mode 0600.
+    /// Writes a file next to the cluster file, such as the kubeconfig, with mode 0600.
     KeepFile { path: PathBuf, content: SecretString },
     /// One action of a change of an application.
     Application(ApplicationAction),
-    /// Proves that the cluster works for pods. It leaves nothing behind.
+    /// Verifies that the cluster works for pods. Leaves nothing behind.
     Probe(ClusterProbe),
 }
 
@@ -34,7 +34,7 @@ pub struct ApplicationAction {
     pub title: String,
     /// What it acts on, including digests: a saved plan is compared by this too.
     pub subject: String,
-    /// False where the whole plan only checks.
+    /// False if the whole plan only checks.
     pub changes: bool,
 }
 
@@ -42,38 +42,37 @@ pub struct ApplicationAction {
 #[derive(Clone, Debug)]
 pub struct PushImages {
     pub registry: RegistryAccess,
-    /// The host of the site that the registry runs on, and its port; `None` where the registry is somebody else's.
+    /// The site host that runs the registry, and its port; `None` for an external registry.
     pub runs_on: Option<(String, u16)>,
     pub images: Vec<PlacedImage>,
-    /// Ask for each blob, also of images whose manifests are there; see [`crate::image::Pusher::asking_for`].
+    /// Check every blob, even of images whose manifests exist; see [`crate::image::Pusher::asking_for`].
     pub every_blob: bool,
 }
 
 /// A task in one registry.
 #[derive(Clone, Debug)]
 pub struct ManageRegistry {
-    /// With an account that may do it.
+    /// Includes an account with permission for the task.
     pub registry: RegistryAccess,
     /// As in [`PushImages`].
     pub runs_on: Option<(String, u16)>,
     pub task: RegistryTask,
 }
 
-/// What is to be done in a registry.
 #[derive(Clone, Debug)]
 pub enum RegistryTask {
-    /// Makes the projects and accounts that a Harbor must have before images come.
+    /// Creates the projects and accounts that a Harbor needs before images are pushed.
     PrepareHarbor(harbor::HarborSetup),
-    /// Lets a Harbor send on what it gets to the Harbor of another host.
+    /// Sets up replication from a Harbor to the Harbor on another host.
     ReplicateHarbor(harbor::Peer),
-    /// Removes images; their bytes stay until garbage is collected.
+    /// Removes images. Their blobs stay until garbage collection.
     RemoveImages(Vec<UnneededImages>),
-    /// Lets a Harbor free the space of what nothing names any more.
+    /// Runs Harbor's garbage collection, which frees unreferenced blobs.
     CollectHarborGarbage,
 }
 
 impl RegistryTask {
-    /// Name in a journal, and for people.
+    /// Returns the journal name and the human-readable title.
     pub fn names(&self) -> (&'static str, &'static str) {
         match self {
             Self::PrepareHarbor(_) => ("prepare-harbor", "Create projects and accounts in Harbor"),
@@ -83,7 +82,7 @@ impl RegistryTask {
         }
     }
 
-    /// What it brings about, in a line for each thing.
+    /// Describes the task's effects, one per line.
     pub fn parts(&self) -> Vec<String> {
         match self {
             Self::PrepareHarbor(wanted) => {

@@ -1,18 +1,18 @@
-//! Whose hosts these are: a cluster file may name hosts of another cluster, and a directory may be another site's. Pure.
+//! Host ownership: a cluster file may name hosts of another cluster, and a directory may belong to another site. Pure.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use crate::host::Facts;
 
-/// What a site knows itself by.
+/// The values that identify a site.
 #[derive(Clone, Debug, Default)]
 pub struct SiteIdentity {
     /// The name of its cluster.
     pub cluster: String,
-    /// `None` where its directory has no keys.
+    /// `None` if the site directory has no keys.
     pub site: Option<String>,
-    /// Digests of its authorities of Kubernetes and etcd.
+    /// Digests of the site's Kubernetes and etcd CAs.
     pub authorities: BTreeSet<String>,
 }
 
@@ -20,21 +20,21 @@ pub struct SiteIdentity {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stranger {
     pub host: String,
-    /// The name of that cluster, where it is known.
+    /// The name of that cluster, if known.
     pub cluster: Option<String>,
-    /// The API server that the host's kubelet asks.
+    /// The API server that the host's kubelet uses.
     pub server: Option<String>,
 }
 
 impl SiteIdentity {
-    /// Those of the hosts that belong to another cluster. Bare hosts belong to nobody.
+    /// Returns the hosts that belong to another cluster. Bare hosts belong to none.
     pub fn strangers(&self, facts: &BTreeMap<String, Facts>) -> Vec<Stranger> {
         let others = facts.iter().filter(|(_, facts)| !self.owns(facts));
         others.map(|(host, facts)| Stranger::new(host, facts)).collect()
     }
 
-    /// What kk has written down counts first. Hosts that were installed before it did so, and those of a cluster that kk did
-    /// not make, are told by the authorities that they trust.
+    /// kk's ownership record takes precedence. Hosts installed before kk wrote one, and hosts of clusters that kk did not install, are
+    /// identified by the CAs that they trust.
     fn owns(&self, facts: &Facts) -> bool {
         let belongs = &facts.belongs;
         let trusts_ours = belongs.authorities.iter().any(|authority| self.authorities.contains(authority));
@@ -43,8 +43,8 @@ impl SiteIdentity {
     }
 }
 
-/// Of the hosts of a cluster whose site is lost: those that cannot be of the one that the cluster file names. They say another
-/// name, or have neither the site nor an authority in common with the others.
+/// For a cluster whose site directory is lost: returns the hosts that cannot belong to the cluster in the file. They report another name,
+/// or share neither the site nor a CA with the others.
 pub fn of_another_cluster(name: &str, facts: &BTreeMap<String, Facts>) -> Vec<Stranger> {
     let (mut others, mut left): (Vec<_>, Vec<_>) = facts
         .iter()
@@ -63,7 +63,7 @@ pub fn of_another_cluster(name: &str, facts: &BTreeMap<String, Facts>) -> Vec<St
     others.into_iter().map(|(host, facts)| Stranger::new(host, facts)).collect()
 }
 
-/// All by which a host is known to be of one cluster with others.
+/// Returns the identifiers that hosts of the same cluster share.
 fn marks(facts: &Facts) -> BTreeSet<&str> {
     facts.belongs.authorities.iter().chain(&facts.belongs.site).map(String::as_str).collect()
 }
@@ -115,12 +115,12 @@ mod tests {
             host("sample", "ours", &["kube", "etcd"]),
             // Bare, or with an operating system that an older kk has prepared.
             host("", "", &[]),
-            // Made before kk wrote down whose a host is.
+            // Installed before kk recorded ownership.
             host("", "", &["kube"]),
-            // The site's keys were put back from a backup of before their rotation.
+            // The site's keys were restored from a backup taken before their rotation.
             host("sample", "ours", &["newer"]),
             host("prod", "theirs", &["elses"]),
-            // Many clusters are called the same.
+            // Many clusters have the same name.
             host("sample", "theirs", &[]),
             older,
             host("", "", &["elses"]),

@@ -1,4 +1,4 @@
-//! What a plan would change as text, for `--dry-run` and for eyes before a yes. Pure.
+//! A text preview of what a plan would change, for `--dry-run` and for confirmation prompts. Pure.
 
 use std::borrow::Cow;
 use std::fmt::Write as _;
@@ -9,18 +9,18 @@ use super::{OperatorWork, Plan, Task};
 use crate::language::{Language, catalogue, message_in};
 use crate::say;
 
-/// What plans that are run one after the other would change: as text, and stage by stage.
+/// What a sequence of plans would change, as text and stage by stage.
 #[derive(Clone, Debug, Default)]
 pub struct Preview {
-    /// In English, as it is saved and held against another day.
+    /// In English, for saving and later comparison.
     pub text: String,
-    /// In the language that is spoken.
+    /// In the current language.
     pub spoken: String,
     pub stages: Vec<StageChange>,
 }
 
 impl Preview {
-    /// What a plan would change of what the hosts say.
+    /// Previews a plan against the survey of the hosts.
     pub fn new(plan: &Plan, survey: &Survey) -> Self {
         Self::in_language(Language::spoken(), plan, survey)
     }
@@ -37,8 +37,7 @@ impl Preview {
         Self { text, spoken, stages }
     }
 
-    /// Adds what another plan would change, which is run afterwards, under a heading; of a plan that cannot be
-    /// looked at yet there is the heading alone.
+    /// Appends the preview of the next plan under a heading. A plan that cannot be surveyed yet gets only the heading.
     pub fn then(mut self, heading: &str, next: Self) -> Self {
         append(&mut self.text, heading, &next.text);
         append(&mut self.spoken, &message_in(Language::spoken(), heading), &next.spoken);
@@ -97,7 +96,7 @@ fn render_step(text: &mut String, step: &StepChange, language: Language) {
     }
 }
 
-/// A title may say more than the name of its step does: which node is drained.
+/// A title may say more than its step's name, such as which node is drained.
 fn title_in(language: Language, step: &StepChange) -> Cow<'_, str> {
     match (message_in(language, &step.title), &step.id) {
         (Cow::Borrowed(title), Some(id)) => Cow::Owned(catalogue::step_in(language, id, title)),
@@ -105,7 +104,7 @@ fn title_in(language: Language, step: &StepChange) -> Cow<'_, str> {
     }
 }
 
-/// Lines of a file stay as they are: each begins with a sign or a space.
+/// File lines are not translated. Each begins with `+`, `-` or a space.
 fn difference(part: &PartChange, language: Language) -> impl Iterator<Item = Cow<'_, str>> {
     part.difference.iter().map(move |line| match line.starts_with(['+', '-', ' ']) {
         true => Cow::Borrowed(line.as_str()),

@@ -1,4 +1,4 @@
-//! Work on the private registry alone.
+//! Plans that affect only the private registry.
 
 use std::collections::BTreeSet;
 
@@ -10,17 +10,17 @@ use crate::digest::Digest;
 use crate::image::remove::UnneededImages;
 use crate::install::registry::{self, Instance};
 
-/// What one host of the registry gets back; of the site's own registry, the only part.
+/// The repair of one registry host. An external registry has just one.
 pub struct Repair {
-    /// Blobs whose bytes are others than they were.
+    /// Blobs whose content has changed.
     pub damaged: BTreeSet<Digest>,
     /// Blobs that are gone.
     pub lost: BTreeSet<Digest>,
     pub images: PushImages,
 }
 
-/// Puts back what the registry has lost. Blobs that are damaged are taken out of its storage first: a registry keeps what lies
-/// there under the right name.
+/// Restores what the registry has lost. Damaged blobs are removed from its storage first, because a registry keeps any file that has the
+/// right name.
 pub fn repair(cluster: &Cluster, repairs: Vec<Repair>) -> Plan {
     let on = |repair: &Repair, host: &Host| repair.images.runs_on.as_ref().is_some_and(|(name, _)| *name == host.name);
     let mut stages = Stages::in_sequence();
@@ -34,14 +34,14 @@ pub fn repair(cluster: &Cluster, repairs: Vec<Repair>) -> Plan {
     stages.plan(cluster)
 }
 
-/// Copies the registry of one host into a directory there. `name` tells this run from others, here and in [`restore`].
+/// Copies one host's registry into a directory on that host. `name` identifies this run, here and in [`restore`].
 pub fn back_up(cluster: &Cluster, host: &Host, folder: &str, name: &str) -> Plan {
     let mut stages = Stages::in_sequence();
     stages.stage("backup", "Back up the registry").each([host], |_| [registry::backup::back_up(cluster, folder, name)]);
     stages.plan(cluster)
 }
 
-/// Puts a copy back in the place of what the registry of one host has.
+/// Replaces the content of one host's registry with a backup.
 pub fn restore(cluster: &Cluster, host: &Host, folder: &str, name: &str) -> Plan {
     let mut stages = Stages::in_sequence();
     stages
@@ -50,14 +50,14 @@ pub fn restore(cluster: &Cluster, host: &Host, folder: &str, name: &str) -> Plan
     stages.plan(cluster)
 }
 
-/// What one host of the registry loses.
+/// The images to remove from one registry host.
 pub struct Cleaning {
     /// With an account that may remove images.
     pub instance: Instance,
     pub unneeded: Vec<UnneededImages>,
 }
 
-/// Removes images and frees their space, on one host at a time: nodes pull from those that serve.
+/// Removes images and frees their space, one host at a time, so that nodes can pull from the others.
 pub fn collect(cluster: &Cluster, cleanings: Vec<Cleaning>) -> Plan {
     let mut stages = Stages::in_sequence();
     let removals = cleanings.iter().filter(|cleaning| !cleaning.unneeded.is_empty());

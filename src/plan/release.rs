@@ -1,4 +1,4 @@
-//! Releases of Helm, at the end of an installation.
+//! Helm releases, at the end of an installation.
 
 use std::collections::BTreeSet;
 
@@ -10,10 +10,10 @@ use crate::host::Step;
 use crate::install::release::{self, Release};
 use crate::install::{Inputs, InstallError};
 
-/// Adds a stage for each release to the plan of an installation, one after the other: an addon may need the one before it. Monitoring
-/// and logs that the cluster file has no more are removed first.
+/// Adds a stage per release to an installation plan, in sequence, because an addon may depend on the previous one. First removes monitoring
+/// and logging if the cluster file no longer enables them.
 pub fn release(plan: &mut Plan, inputs: &Inputs, releases: &[Release]) -> Result<(), InstallError> {
-    // Where the API does not answer yet, the plan ends when it does, and another one follows.
+    // If the API server does not respond yet, this plan ends when it does, and another plan follows.
     if plan.stages.iter().all(|stage| stage.name != "ready") {
         return Ok(());
     }
@@ -46,7 +46,7 @@ pub fn release(plan: &mut Plan, inputs: &Inputs, releases: &[Release]) -> Result
     Ok(())
 }
 
-/// The stages of an installation that addons need: their images in the registry, and a cluster that is ready; then the releases.
+/// Plans only what addons need (their images in the registry, and a ready cluster), then the releases.
 pub fn addons(inputs: &Inputs, push_images: bool, releases: &[Release]) -> Result<Plan, InstallError> {
     let mut plan = super::create(inputs, push_images)?;
     plan.only(&["accounts", "push", "replication", "ready"]);

@@ -6,9 +6,8 @@ use crate::cluster::{Cluster, Host, Role};
 use crate::host::Clearing;
 use crate::install::remove;
 
-/// Stages that undo an installation: nodes first, then etcd, then the registry where `all` says so. Nothing goes anywhere
-/// before it is remembered everywhere that it is about to: a host that is still whole would otherwise pass for one of a
-/// cluster that has lost the others.
+/// Undoes an installation: nodes first, then etcd, then the registry if `all` is set. Every host is marked for removal before anything is
+/// deleted. Otherwise an untouched host would look like part of a cluster that has lost its other hosts.
 pub fn remove(cluster: &Cluster, all: bool) -> Plan {
     let mut stages = Stages::default();
     let holds = |host: &&Host| cluster.has_node(&host.name) || cluster.has_role(&host.name, Role::Etcd);
@@ -33,7 +32,7 @@ pub fn remove(cluster: &Cluster, all: bool) -> Plan {
     stages.plan(cluster)
 }
 
-/// The registry alone goes. `data`: with all that it holds.
+/// Removes only the registry. With `data`, also its content.
 pub fn remove_registry(cluster: &Cluster, data: bool) -> Plan {
     let mut stages = Stages::default();
     stages

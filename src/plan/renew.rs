@@ -11,10 +11,10 @@ use crate::install::certs::CertificateName;
 use crate::install::renew::{self, Renewal};
 use crate::install::{InstallError, nodes};
 
-/// Stages that renew what is due, and see to it that what runs uses what is there.
+/// Renews the certificates that are due, and makes running services use them.
 ///
-/// What others depend upon comes first: etcd, and kubelets, which have to start what is stopped on control planes. Only
-/// one member of etcd and one control plane is restarted at a time, and the next not before it is well again.
+/// Dependencies come first: etcd, and the kubelets, which must restart what is stopped on control planes. etcd members and control planes
+/// restart one at a time, and each must be healthy before the next.
 pub fn renew(renewal: &Renewal, kubeconfig: Option<(PathBuf, SecretString)>) -> Result<Plan, InstallError> {
     let cluster = renewal.cluster;
     let mut stages = Stages::default();
@@ -45,7 +45,7 @@ pub fn renew(renewal: &Renewal, kubeconfig: Option<(PathBuf, SecretString)>) -> 
             });
     }
     self::kubeconfig(&mut stages, kubeconfig, StageId::default());
-    // Asked with the administrator's certificate, which may have run out where it is not renewed.
+    // This uses the admin certificate, which may have expired if it is not being renewed.
     if renewal.any([CertificateName::AdminConf])
         && let Some(first) = cluster.control_planes().first()
     {
@@ -55,7 +55,7 @@ pub fn renew(renewal: &Renewal, kubeconfig: Option<(PathBuf, SecretString)>) -> 
     Ok(stages.plan(cluster))
 }
 
-/// New pairs on all members of etcd, then one member after the other starts with its own.
+/// Writes new key pairs to all etcd members, then restarts them one at a time.
 pub(super) fn etcd(stages: &mut Stages, renewal: &Renewal, after: StageId) -> Result<StageId, InstallError> {
     let members = || renewal.cluster.etcd_hosts();
     let files = stages
@@ -69,7 +69,7 @@ pub(super) fn etcd(stages: &mut Stages, renewal: &Renewal, after: StageId) -> Re
         .each(members(), |_| [renew::restart_etcd(renewal)]))
 }
 
-/// The certificate of the registry that kk installed.
+/// Renews the certificate of the registry that kk installed.
 pub(super) fn registry(stages: &mut Stages, renewal: &Renewal, after: StageId) -> Result<StageId, InstallError> {
     stages
         .stage("registry", "Renew the certificate of the registry")
@@ -77,7 +77,7 @@ pub(super) fn registry(stages: &mut Stages, renewal: &Renewal, after: StageId) -
         .try_each(renewal.cluster.registry_hosts(), |_| renew::registry(renewal).map(Some))
 }
 
-/// The operator's access, where it is another one.
+/// Writes the operator's kubeconfig if it has changed.
 pub(super) fn kubeconfig(stages: &mut Stages, file: Option<(PathBuf, SecretString)>, after: StageId) {
     let work = file.map(|(path, content)| OperatorWork::KeepFile { path, content });
     stages.stage("kubeconfig", "Write the kubeconfig").after(&[after]).operator(work);

@@ -11,11 +11,11 @@ use crate::install::renew::{self, Renewal};
 use crate::install::rotate::{self, RotationPass};
 use crate::install::{InstallError, nodes};
 
-/// Stages that make one pass hold: whom hosts trust first, then what they show, and what runs with it, one member of etcd
-/// and one control plane at a time.
+/// Plans one pass: first the CAs that hosts trust, then the certificates that they present, then the services that use them, one etcd
+/// member and one control plane at a time.
 ///
-/// In each pass, what a host has of the pass before is trusted by those that are further, and the other way round; so
-/// the order within a pass keeps things running, and a pass that was interrupted may be gone through again.
+/// Hosts still in the previous pass and hosts in this one trust each other. So the order within a pass keeps the cluster running, and an
+/// interrupted pass can be repeated.
 pub fn rotate(
     turn: &RotationPass,
     renewal: &Renewal,

@@ -1,7 +1,7 @@
-//! A plan as a file: shown to whoever approves it, and held against the plan that is made when it is to be run. Pure.
+//! A plan saved as a file: shown to the approver, and compared with the plan that is computed at run time. Pure.
 //!
-//! What is kept is not the plan itself, which holds secrets and paths of one machine, but what it would change, in words,
-//! and a digest of each stage. The same inputs make the same plan, so a site that is unchanged passes.
+//! The plan itself contains secrets and machine-specific paths, so the file has only a description of its changes and a digest of each
+//! stage. The same inputs give the same plan, so an unchanged site passes.
 
 use serde::{Deserialize, Serialize};
 use similar::TextDiff;
@@ -9,10 +9,10 @@ use similar::TextDiff;
 use super::{Plan, Preview, Stage, StageChange};
 use crate::digest::Digest;
 
-/// How many lines of differences are told.
+/// Maximum number of diff lines shown.
 const SHOWN_LINES: usize = 60;
 
-/// What somebody approves.
+/// The document that is approved.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct SavedPlan {
@@ -20,19 +20,19 @@ pub struct SavedPlan {
     /// "create cluster".
     pub command: String,
     pub cluster: String,
-    /// Version of kk that made it: another one may do the same work by other steps.
+    /// The kk version that created it. Another version may use different steps for the same work.
     pub kk: String,
-    /// Digest of the bundle's inventory, where there is a bundle.
+    /// Digest of the bundle's inventory, if there is a bundle.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub bundle: Option<Digest>,
     pub stages: Vec<StageDigest>,
     /// The lines of what would change, as a dry run prints them.
     pub changes: Vec<String>,
-    /// What the plan changes, for programs.
+    /// The plan's changes, machine-readable.
     pub work: Vec<StageChange>,
 }
 
-/// A stage, without its secrets, as a digest: what its new files hold counts, of which a dry run shows only the length.
+/// The digest of a stage, without its secrets. It covers the content of new files, of which a dry run shows only the length.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StageDigest {
     pub name: String,
@@ -40,10 +40,10 @@ pub struct StageDigest {
 }
 
 impl SavedPlan {
-    /// Of the file's form. Another one is refused.
+    /// The file format version. Any other is rejected.
     pub const FORMAT: u32 = 2;
 
-    /// What these plans, which are run one after the other, would do; `preview` what a dry run shows.
+    /// Describes these plans, which run in sequence. `preview` is what a dry run shows.
     pub fn new(command: &str, cluster: &str, plans: &[&Plan], bundle: Option<Digest>, preview: &Preview) -> Self {
         Self {
             format: Self::FORMAT,
@@ -57,7 +57,7 @@ impl SavedPlan {
         }
     }
 
-    /// What is otherwise now, in sentences and lines of a difference; nothing where all is unchanged.
+    /// Describes how the current plan differs, as sentences and diff lines. Empty if nothing has changed.
     pub fn differences(&self, now: &Self) -> Vec<String> {
         let mut told = Vec::new();
         let mut field = |what: &str, then: &str, now: &str| {
@@ -98,7 +98,7 @@ impl SavedPlan {
     }
 }
 
-/// Secrets are left out by their own `Debug`, which is why it is what is hashed.
+/// Hashes the `Debug` output, because that omits secrets.
 fn digest_of(stage: &Stage) -> StageDigest {
     StageDigest { name: stage.name.clone(), digest: Digest::of(format!("{stage:?}").as_bytes()) }
 }

@@ -1,4 +1,4 @@
-//! Scripts of the user's, before and after all else.
+//! User scripts that run before and after everything else.
 
 use super::{Order, Plan, Stage, Task};
 use crate::cluster::{Cluster, Host};
@@ -12,7 +12,7 @@ pub struct Scripts {
     pub post_install: Vec<PreparedScript>,
 }
 
-/// Puts scripts in front of a plan, one after the other.
+/// Prepends scripts to a plan, to run in sequence.
 pub fn scripts_before(plan: &mut Plan, cluster: &Cluster, scripts: &[PreparedScript]) {
     let rest = std::mem::take(&mut plan.stages);
     scripts.iter().for_each(|script| append(plan, run(cluster, script)));
@@ -23,9 +23,9 @@ pub fn scripts_before(plan: &mut Plan, cluster: &Cluster, scripts: &[PreparedScr
     }));
 }
 
-/// Adds scripts to the end of a plan, one after the other.
+/// Appends scripts to a plan, to run in sequence.
 pub fn scripts_after(plan: &mut Plan, cluster: &Cluster, scripts: &[PreparedScript]) {
-    // Where the API does not answer yet, another plan follows.
+    // If the API server does not respond yet, another plan follows.
     if plan.stages.iter().any(|stage| stage.name == "ready") {
         scripts.iter().for_each(|script| append(plan, run(cluster, script)));
     }
@@ -37,7 +37,7 @@ pub(super) fn append(plan: &mut Plan, mut stage: Stage) {
     plan.stages.push(stage);
 }
 
-/// A script on its hosts.
+/// Returns the stage that runs a script on its hosts.
 pub(super) fn run(cluster: &Cluster, prepared: &PreparedScript) -> Stage {
     let task = |host: &Host| Task::Host { host: host.name.clone(), steps: vec![ran(prepared)] };
     Stage {
@@ -49,7 +49,7 @@ pub(super) fn run(cluster: &Cluster, prepared: &PreparedScript) -> Stage {
     }
 }
 
-/// The hosts of a group; all where none is named.
+/// Returns the hosts of a role group, or all hosts if none is named.
 fn hosts<'a>(cluster: &'a Cluster, role: &str) -> Vec<&'a Host> {
     let members = cluster.spec.role_groups.0.get(role);
     let belongs = |host: &&Host| role.is_empty() || members.is_some_and(|members| members.contains(&host.name));

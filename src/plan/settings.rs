@@ -1,4 +1,4 @@
-//! The settings of a running cluster: stages that bring them to what the cluster file says.
+//! Stages that apply the cluster file's settings to a running cluster.
 
 use super::Order;
 use super::stages::{StageId, Stages};
@@ -6,8 +6,8 @@ use crate::cluster::{Host, Role};
 use crate::install::kubernetes::running_settings;
 use crate::install::{Inputs, InstallError};
 
-/// Control planes one after the other, then kubelets, then the records from which new hosts are configured: these wait for the
-/// stages that are returned. kube-proxy follows. Programs that run with the settings of the cluster file have no stage.
+/// Updates control planes one at a time, then kubelets, then the records from which new hosts are configured. New hosts wait for the
+/// returned stages. kube-proxy follows. Components that already have the cluster file's settings get no stage.
 pub(super) fn settings(stages: &mut Stages, inputs: &Inputs, init: StageId) -> Result<[StageId; 2], InstallError> {
     let Some(live) = inputs.live else { return Ok([StageId::default(); 2]) };
     let cluster = inputs.cluster;
@@ -48,8 +48,8 @@ pub(super) fn settings(stages: &mut Stages, inputs: &Inputs, init: StageId) -> R
     Ok([control_planes, records])
 }
 
-/// The kubelets that get new settings alone: those of control planes, and one of a worker. Where they are ready with them, so are
-/// the others, which come side by side.
+/// Returns the kubelets that get new settings one at a time: those of control planes, and one worker's. If they become Ready, the others
+/// follow in parallel.
 fn first_kubelets<'a>(inputs: &Inputs<'a>) -> impl Iterator<Item = &'a Host> {
     let cluster = inputs.cluster;
     let worker = cluster.nodes().into_iter().find(|host| !cluster.has_role(&host.name, Role::ControlPlane));

@@ -1,14 +1,14 @@
 //! Builds the stages of a plan.
 //!
-//! A stage waits for others by the [`StageId`] that adding them gave: a dependency that is misspelt does not compile. A stage
-//! without work is left out, and whoever waits for it waits for nothing.
+//! A stage depends on others by the [`StageId`] returned when they were added, so a misspelled dependency does not compile. A stage without
+//! work is omitted, and so are dependencies on it.
 
 use super::{OperatorWork, Order, Plan, Stage, Task};
 use crate::cluster::{Cluster, Host};
 use crate::host::Step;
 use crate::install::InstallError;
 
-/// A stage that was added before. The default stands for one without work.
+/// The ID of an added stage. The default value means a stage without work.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct StageId(Option<usize>);
 
@@ -20,12 +20,12 @@ pub(super) struct Stages {
 }
 
 impl Stages {
-    /// Stages of which each waits for the one before it: for work that must not overlap on hosts that serve.
+    /// Creates a builder in which each stage waits for the previous one, for work that must not overlap on live hosts.
     pub fn in_sequence() -> Self {
         Self { stages: Vec::new(), in_sequence: true }
     }
 
-    /// Begins a stage. It is added by the method of [`StageDraft`] that says what is done in it.
+    /// Starts a stage. The [`StageDraft`] method that sets its work also adds it.
     pub fn stage(&mut self, name: impl Into<String>, title: impl Into<String>) -> StageDraft<'_> {
         let before = self.stages.last().filter(|_| self.in_sequence);
         let after = before.map(|stage| stage.name.clone()).into_iter().collect();
@@ -33,7 +33,7 @@ impl Stages {
         StageDraft { stages: self, stage }
     }
 
-    /// All stages, as the plan of a cluster.
+    /// Turns the stages into a plan for the cluster.
     pub fn plan(self, cluster: &Cluster) -> Plan {
         Plan { cluster: cluster.name.clone(), stages: self.stages }
     }
@@ -54,7 +54,7 @@ impl StageDraft<'_> {
         self
     }
 
-    /// How hosts go through the stage; side by side where this is not called.
+    /// Sets the order in which hosts run the stage. The default is in parallel.
     pub fn order(mut self, order: Order) -> Self {
         self.stage.order = order;
         self
@@ -70,7 +70,7 @@ impl StageDraft<'_> {
         self.tasks(tasks)
     }
 
-    /// Steps on each of these hosts, where building them may fail. A host without steps is left out.
+    /// Like `each`, for steps whose construction can fail.
     pub fn try_each<'h, S: IntoIterator<Item = Step>>(
         self,
         hosts: impl IntoIterator<Item = &'h Host>,
@@ -86,7 +86,7 @@ impl StageDraft<'_> {
         self.tasks(vec![Task::Host { host: host.to_owned(), steps: steps.into_iter().collect() }])
     }
 
-    /// Work of the operator's machine, where there is some.
+    /// Adds work on the operator's machine, if there is any.
     pub fn operator(self, work: impl IntoIterator<Item = OperatorWork>) -> StageId {
         self.tasks(work.into_iter().map(Task::Operator).collect())
     }

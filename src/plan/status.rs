@@ -1,4 +1,4 @@
-//! How a cluster is, put together from what hosts and ports said. Pure.
+//! Builds a cluster's status from the responses of hosts and ports. Pure.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +8,6 @@ use crate::install::status::Symptom;
 use crate::plan::expiry::{CertificateValidity, Expiry};
 use crate::probe::{Outcome, Outcomes};
 
-/// How a cluster is.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ClusterStatus {
@@ -49,7 +48,7 @@ impl ClusterStatus {
     }
 }
 
-/// One side of a cluster.
+/// One aspect of a cluster's health.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ConcernStatus {
@@ -59,13 +58,13 @@ pub struct ConcernStatus {
     pub lines: Vec<StatusLine>,
 }
 
-/// One thing that was looked at.
+/// The result of one check.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct StatusLine {
     /// A host, or `*` for the cluster.
     pub host: String,
-    /// What of it, such as a directory or a service; empty where that is said by the concern.
+    /// The item checked, such as a directory or a service; empty if the concern implies it.
     pub subject: String,
     pub well: bool,
     pub detail: String,
@@ -75,14 +74,14 @@ pub struct StatusLine {
 #[derive(Debug)]
 pub struct HostStatus {
     pub name: String,
-    /// Of the cluster file.
+    /// As in the cluster file.
     pub roles: Vec<String>,
-    /// What it said of itself, or why it said nothing.
+    /// The host's reported symptoms, or why it did not respond.
     pub signs: Result<Vec<Symptom>, String>,
 }
 
 impl HostStatus {
-    /// Forgets services that a later release brings, and the one that installed the cluster did not have.
+    /// Drops services that a later kk release added, which the release that installed the cluster did not have.
     pub fn without_later_services(&mut self) {
         if let Ok(signs) = &mut self.signs {
             signs.retain(|sign| sign.concern != "services" || sign.well || sign.detail != NOT_INSTALLED);
@@ -90,11 +89,11 @@ impl HostStatus {
     }
 }
 
-/// What hosts say of a service that they do not know.
+/// The status that hosts report for an unknown service.
 const NOT_INSTALLED: &str = "not installed";
 
-/// Drift as this release sees it, of a cluster that another one installed: what differs may never have been otherwise. It is counted,
-/// and no trouble.
+/// Summarizes drift for a cluster that another kk release installed. The differences may have always existed, so they are counted but are
+/// not a failure.
 pub fn of_another_release(drift: Vec<StatusLine>) -> Vec<StatusLine> {
     let (differing, mut lines): (Vec<StatusLine>, Vec<StatusLine>) =
         drift.into_iter().partition(|line| !line.well && !line.subject.is_empty());
@@ -116,8 +115,8 @@ pub fn of_another_release(drift: Vec<StatusLine>) -> Vec<StatusLine> {
     lines
 }
 
-/// Puts together what was found. `nodes` are the names that the cluster file wants as nodes; `shown` is what was
-/// seen on the ports of the registry and of the pages of monitoring, where there are any; `drift` what hosts hold that is not as `kk` left it.
+/// Builds the status. `nodes` are the node names in the cluster file. `shown` has the results for the ports of the registry and the
+/// monitoring UI, if any. `drift` has the changes on hosts since `kk` configured them.
 pub fn status(
     cluster: &str,
     hosts: &[HostStatus],
@@ -164,7 +163,7 @@ fn lines_of(hosts: &[HostStatus], concern: &str) -> Vec<StatusLine> {
     lines.collect()
 }
 
-/// Releases of Helm, as the first control plane that answers lists them.
+/// Reports Helm releases, as listed by the first control plane that responds.
 fn addon_lines(hosts: &[HostStatus]) -> Vec<StatusLine> {
     let mut answers = hosts.iter().filter(|host| host.signs.is_ok());
     let listed = answers.find(|host| !lines_of(std::slice::from_ref(host), "addons").is_empty());
@@ -173,7 +172,7 @@ fn addon_lines(hosts: &[HostStatus]) -> Vec<StatusLine> {
     lines
 }
 
-/// Nodes as the first control plane that answers lists them; those that it does not know are not well.
+/// Reports nodes, as listed by the first control plane that responds. Nodes that it does not list are unhealthy.
 fn node_lines(hosts: &[HostStatus], nodes: &[&str]) -> Vec<StatusLine> {
     let mut answers = hosts.iter().filter_map(|host| host.signs.as_ref().ok());
     let listed = answers.find(|signs| signs.iter().any(|sign| sign.concern == "nodes"));
@@ -203,7 +202,7 @@ fn node_lines(hosts: &[HostStatus], nodes: &[&str]) -> Vec<StatusLine> {
     lines
 }
 
-/// The certificate that ends first.
+/// Reports the certificate that expires first.
 fn soonest(expiry: &Expiry) -> StatusLine {
     let first = expiry.certificates.iter().filter(|row| row.not_after.is_some()).min_by_key(|row| row.not_after);
     let (expired, expiring) = expiry.count();

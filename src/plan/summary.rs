@@ -27,16 +27,16 @@ impl Lines {
 /// A certificate, and where it is from.
 pub struct Certificate {
     pub pair: Pair,
-    /// The file of kk's CA, which clients must trust; `None` for the site's own certificate.
+    /// The file of kk's CA, which clients must trust; `None` for a certificate that the site supplied.
     pub ca: Option<PathBuf>,
 }
 
 /// What a deployment brings besides its plan.
 #[derive(Default)]
 pub struct Extras<'a> {
-    /// What the vendor says about the version.
+    /// The vendor's release notes.
     pub notes: Option<&'a str>,
-    /// One that the cluster does not have yet.
+    /// A certificate that the cluster does not have yet.
     pub certificate: Option<&'a Certificate>,
 }
 
@@ -70,7 +70,7 @@ pub fn deployment(language: Language, name: &str, ledger: &Ledger, plan: &Plan, 
     lines.1
 }
 
-/// The fields of a component by their paths, with the answers filled in. Secret answers stay as their names.
+/// A component's fields by path, with setting values filled in. Secret settings appear by name only.
 type Fields = BTreeMap<String, String>;
 
 fn flatten(path: &str, value: &Value, known: &KnownSettings, fields: &mut Fields) {
@@ -87,7 +87,7 @@ fn flatten(path: &str, value: &Value, known: &KnownSettings, fields: &mut Fields
     }
 }
 
-/// Name → what a new one is shown with, and its fields.
+/// Name → the text shown if the component is new, and its fields.
 fn parts(name: &str, version: &Version) -> BTreeMap<String, (String, Fields)> {
     let (spec, known) = (&version.record.application, version.record.known(name));
     let part = |name: String, shown: &str, value: Value| {
@@ -226,7 +226,7 @@ fn data(lines: &mut Lines, plan: &Plan, previous: Option<&VersionRecord>, record
     }
 }
 
-/// Actions that a person must know of, whatever the goal.
+/// Lists the actions that the approver must know about, whatever the goal.
 fn effects(lines: &mut Lines, plan: &Plan) {
     for action in &plan.actions {
         match action {

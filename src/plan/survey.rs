@@ -1,4 +1,4 @@
-//! What hosts and registries say to a plan: which parts hold already, which would be changed, and how.
+//! A survey of hosts and registries against a plan: which parts are already satisfied, and how the others would change.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,28 +12,28 @@ use crate::host::part::file_changes::FileChange;
 #[derive(Clone, Debug, Default)]
 pub struct Survey {
     pub steps: BTreeMap<StepPlace, Vec<PartFinding>>,
-    /// What was found of the work of this machine. Work that is not in here was not looked at.
+    /// Findings for the work on this machine. Tasks without an entry were not checked.
     pub operator: BTreeMap<TaskPlace, OperatorFinding>,
 }
 
-/// Where a task stands in a plan, counted from 0.
+/// A task's position in a plan, starting at 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct TaskPlace {
     pub stage: usize,
     pub task: usize,
 }
 
-/// What was found of one task of this machine.
+/// The finding for one task on this machine.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum OperatorFinding {
     Holds,
     /// The registry lacks these images: positions in [`super::PushImages::images`].
     LacksImages(Vec<usize>),
-    /// The registry does not answer, most often because the plan is yet to install it.
+    /// The registry does not respond, usually because the plan has yet to install it.
     NotAskedYet,
 }
 
-/// Where a step stands in a plan, counted from 0.
+/// A step's position in a plan, starting at 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct StepPlace {
     pub stage: usize,
@@ -41,18 +41,18 @@ pub struct StepPlace {
     pub step: usize,
 }
 
-/// What was found of one part.
+/// The finding for one part.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PartFinding {
     Holds,
-    /// It would be changed; with both contents where they may be shown.
+    /// The part would change. Includes the old and new content if they may be shown.
     Differs(Option<FileChange>),
-    /// Its check got no answer. A run treats it as differing.
+    /// The check got no response. A run treats the part as differing.
     Unknown,
 }
 
 impl Survey {
-    /// How many parts were looked at, and how many of them would be changed.
+    /// Returns how many parts were checked, and how many of them would change.
     pub fn count(&self) -> (usize, usize) {
         let all = self.steps.values().flatten();
         let differing = all.clone().filter(|finding| **finding != PartFinding::Holds).count();
@@ -61,7 +61,7 @@ impl Survey {
 }
 
 impl Survey {
-    /// Entries of the bundle that nobody needs any more: each host that is to have them has them.
+    /// Returns the bundle entries that are no longer needed, because every target host already has them.
     pub fn held(&self, plan: &Plan) -> BTreeSet<Digest> {
         let (mut held, mut needed) = (BTreeSet::new(), BTreeSet::new());
         for (place, findings) in &self.steps {
@@ -79,7 +79,7 @@ impl Survey {
 /// How many lines of one file's difference are shown.
 const SHOWN_LINES: usize = 60;
 
-/// The difference as unified diff without file names; of a new file only its length.
+/// Returns a unified diff without file names. For a new file, returns only its length.
 pub(super) fn describe(change: &FileChange) -> Vec<String> {
     let Some(now) = &change.now else {
         return vec![format!("new, {} lines", change.then.lines().count())];

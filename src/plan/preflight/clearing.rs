@@ -1,10 +1,10 @@
-//! What a `kk delete` that was cut off has left.
+//! Checks for leftovers of an interrupted `kk delete`.
 
 use super::{Finding, HostUnderCheck};
 use crate::host::Clearing;
 
 pub(super) fn check(looks: &[HostUnderCheck], findings: &mut Vec<Finding>) {
-    // Where the cluster stands on other hosts, it must not be deleted for the sake of one that missed the end of an older removal.
+    // If the cluster runs on other hosts, do not suggest deleting it because one host missed the end of an older removal.
     let stands = looks.iter().any(|look| look.is_control_plane() && look.facts.joined && look.facts.clearing.is_none());
     let again = |command: &str| format!("Run `{command}` again until it finishes, then install again.");
     for look in looks {

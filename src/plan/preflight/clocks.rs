@@ -1,10 +1,10 @@
-//! Whether the clocks agree: certificates are made by the operator's clock, and etcd's members compare theirs.
+//! Checks clock skew: certificates are issued by the operator's clock, and etcd members compare theirs.
 
 use super::{Finding, HostUnderCheck, Severity};
 
-/// Seconds of difference that somebody should know of.
+/// Skew in seconds that causes a warning.
 const NOTICE: f64 = 5.0;
-/// Seconds of difference that break leases and certificates.
+/// Skew in seconds that breaks leases and certificates.
 const REFUSE: f64 = 30.0;
 
 pub(super) fn check(looks: &[HostUnderCheck], findings: &mut Vec<Finding>) {
@@ -12,7 +12,7 @@ pub(super) fn check(looks: &[HostUnderCheck], findings: &mut Vec<Finding>) {
         looks.iter().filter_map(|look| Some((look, look.facts.clock_ahead?))).collect();
     let least = known.iter().map(|(_, ahead)| *ahead).fold(f64::INFINITY, f64::min);
     let most = known.iter().map(|(_, ahead)| *ahead).fold(f64::NEG_INFINITY, f64::max);
-    // Where all hosts agree with each other, it is this machine's clock that is wrong.
+    // If all hosts agree with each other, this machine's clock is wrong.
     if known.len() > 1 && most - least <= NOTICE && (least > NOTICE || most < -NOTICE) {
         let middle = (least + most) / 2.0;
         findings.push(Finding {
@@ -41,7 +41,7 @@ fn severity(ahead: f64) -> Severity {
     }
 }
 
-/// `1 h 0 min 3 s ahead`.
+/// Formats a skew: `1 h 0 min 3 s ahead`.
 fn difference(ahead: f64) -> String {
     let seconds = ahead.abs().round() as u64;
     let (days, hours, minutes) = (seconds / 86_400, seconds / 3600 % 24, seconds / 60 % 60);

@@ -1,4 +1,4 @@
-//! Commands that must be there, and the packages that bring them.
+//! Required commands, and the packages that provide them.
 
 use super::{Finding, HostUnderCheck};
 use crate::host::facts::Feature;
@@ -7,7 +7,7 @@ use crate::install::concerns;
 use crate::install::os::kernel;
 use crate::packages::bringing;
 
-/// What kk's own scripts call.
+/// Commands that kk's own scripts call.
 pub(super) const EVERYWHERE: &[Tool] = &[
     ("awk", "mawk", "gawk"),
     ("df", "coreutils", "coreutils"),
@@ -25,23 +25,23 @@ pub(super) const EVERYWHERE: &[Tool] = &[
     ("tar", "tar", "tar"),
     ("timeout", "coreutils", "coreutils"),
 ];
-/// What kubeadm and the kubelet call.
+/// Commands that kubeadm and the kubelet call.
 pub(super) const NODES: &[Tool] = &[
     ("cp", "coreutils", "coreutils"),
     ("losetup", "mount", "util-linux"),
     ("mount", "mount", "util-linux"),
     ("umount", "mount", "util-linux"),
 ];
-/// What a part of a cluster's life needs: host ports of pods, taking a cluster down.
+/// Commands needed only later: for host ports of pods, and for deleting a cluster.
 pub(super) const LATER: &[Tool] =
     &[("iptables", "iptables", "iptables"), ("pgrep", "procps", "procps-ng"), ("pkill", "procps", "procps-ng")];
-/// What installs the bundle's packages, so these cannot bring it.
+/// Commands needed to install the bundle's packages, which therefore cannot provide them.
 const TO_UNPACK: [&str; 7] = ["find", "flock", "gzip", "sha256sum", "stat", "tar", "timeout"];
 /// Until this minor version kube-proxy called conntrack.
 const CALLS_CONNTRACK: u32 = 31;
 
 pub(super) fn check(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
-    // A host that named no command at all did not answer the question.
+    // A host that lists no command at all did not respond to the query.
     if look.facts.commands.is_empty() {
         return;
     }
@@ -55,7 +55,7 @@ pub(super) fn check(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
     }
 }
 
-/// What must be there before a host is changed.
+/// Returns the commands that must exist before a host is changed.
 pub(super) fn tools(look: &HostUnderCheck) -> Vec<Tool> {
     let mut needed = EVERYWHERE.to_vec();
     needed.extend(concerns::on(look.cluster, look.host).flat_map(|concern| concern.commands));
@@ -80,7 +80,7 @@ pub(super) fn tools(look: &HostUnderCheck) -> Vec<Tool> {
 }
 
 fn missing(look: &HostUnderCheck, tools: &[Tool]) -> Option<(String, String)> {
-    // Packages that the bundle brings come first of all.
+    // The bundle's packages are installed before anything else.
     let brought = look.facts.packages.as_ref().map(|packages| &packages.names);
     let comes = |tool: &&Tool| {
         let brought = brought.filter(|_| !TO_UNPACK.contains(&tool.0));

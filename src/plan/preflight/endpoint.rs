@@ -1,4 +1,4 @@
-//! The virtual IP of the endpoint: free, and in the network of the control planes.
+//! Checks that the endpoint's virtual IP is unused, and in the network of the control planes.
 
 use super::{Finding, HostUnderCheck};
 use crate::host::facts::Neighbour;

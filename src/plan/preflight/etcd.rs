@@ -1,4 +1,4 @@
-//! How many members etcd has.
+//! Checks the number of etcd members.
 
 use super::{Finding, HostUnderCheck, Severity};
 use crate::cluster::Cluster;
@@ -8,7 +8,7 @@ pub(super) fn check(cluster: &Cluster, looks: &[HostUnderCheck], findings: &mut 
     if members == 0 || !members.is_multiple_of(2) {
         return;
     }
-    // A cluster that stands may be on its way from one odd number to another.
+    // An existing cluster may be in transition from one odd number to another.
     let stands = looks.iter().any(|look| look.facts.etcd_member || look.facts.joined);
     findings.push(Finding {
         host: None,

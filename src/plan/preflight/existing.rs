@@ -1,9 +1,9 @@
-//! What others have installed there, which kk would damage or be damaged by.
+//! Checks for existing software that would conflict with kk.
 
 use super::{Finding, HostUnderCheck, Severity};
 use crate::install::{concerns, kubernetes};
 
-/// Units of clusters of other makes.
+/// Units of other Kubernetes distributions.
 const CLUSTERS: &[(&str, &str)] = &[
     ("k3s.service", "k3s"),
     ("k3s-agent.service", "k3s"),
@@ -23,7 +23,7 @@ const UNDO: &str = "Remove the host from that cluster first (`kubectl drain`, `k
 const MOVED: &str =
     "If the hosts have new addresses, run `kk move -f CLUSTER.yaml`. It keeps all data. Do not reset any host.";
 
-/// A node of a cluster that kk did not create: whatever else is found there belongs to that cluster.
+/// Detects a node of a cluster that kk did not create. Everything else found on it belongs to that cluster.
 pub(super) fn of_others(look: &HostUnderCheck) -> Option<Finding> {
     let server = look.facts.cluster.as_ref().filter(|_| !look.facts.kk && look.is_node())?;
     let message = format!("it is a node of the cluster at {server}, which kk did not create");
@@ -105,7 +105,7 @@ fn cluster(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
     }
 }
 
-/// Whether the host was made a part of this cluster, as kk has recorded there. Hosts of other sites are refused before.
+/// Whether kk's record on the host says that it belongs to this cluster. Hosts of other sites are rejected earlier.
 fn is_recorded(look: &HostUnderCheck) -> bool {
     look.facts.belongs.cluster.as_ref() == Some(&look.cluster.name)
 }
@@ -124,7 +124,7 @@ fn is_ours(look: &HostUnderCheck, server: &str) -> bool {
 }
 
 fn runtime(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
-    // Only containerd has a unit of the same name where kk has installed it.
+    // Of these runtimes, only containerd has the same unit name when kk installs it.
     for (unit, name) in RUNTIMES {
         let Some(found) = look.facts.unit(unit) else { continue };
         if look.facts.kk && *name == "containerd" || look.facts.docker_adopted && *name == "Docker" {
@@ -146,7 +146,7 @@ fn runtime(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
     }
 }
 
-/// A host for Harbor gets Docker from the bundle, and so does a node whose runtime it is.
+/// A Harbor host gets Docker from the bundle, and so does a node that uses Docker as its runtime.
 fn docker(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
     let Some(found) = look.facts.unit("docker.service") else { return };
     let wanted = concerns::on(look.cluster, look.host).any(|concern| concern.components.contains(&"docker"));
@@ -156,7 +156,7 @@ fn docker(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
             format!("Docker is installed there ({}), but not by kk", found.path),
             "kk installs its own Docker: remove this one from the host, or choose another host.",
         )),
-        // The registry does not have the images yet that containerd would ask for.
+        // The registry does not yet have the images that containerd would pull.
         (true, false) if found.active => findings.push(look.error(
             "runtime",
             "it still runs the Docker that it was adopted with",

@@ -1,4 +1,4 @@
-//! Data directories that are somebody else's, or lead to one.
+//! Checks for data directories that belong to other software, or resolve to one that does.
 
 use super::{Finding, HostUnderCheck};
 use crate::cluster::folders::{FolderOwner, lies_in, owner};
@@ -9,8 +9,8 @@ pub(super) fn check(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
     let folders = &look.facts.data_folders;
     for (index, folder) in folders.iter().enumerate() {
         let (field, real) = (folder.field, &folder.real);
-        // The directory that Docker usually has is good for the one that kk brings; what is in it is looked at below.
-        // Guards are for new data: a cluster that stands was made before them.
+        // Docker's default directory is fine for the Docker that kk installs; its content is checked below. The guards apply to new data
+        // only, because an existing cluster predates them.
         let found = |message| match folder.in_use {
             true => look.warning(
                 "folders",
@@ -37,7 +37,7 @@ pub(super) fn check(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
     }
 }
 
-/// The data of an etcd that is not kk's is a finding of its own.
+/// Whether another finding already covers this directory: data of an etcd that kk did not install.
 fn is_told(look: &HostUnderCheck, real: &str) -> bool {
     real == "/var/lib/etcd" && look.facts.etcd_data && !look.facts.kk
 }

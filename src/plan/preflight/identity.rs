@@ -1,4 +1,4 @@
-//! Whether each host is who the cluster file says, and no two are one.
+//! Checks that each host is the one that the cluster file names, and that no two entries are the same machine.
 
 use std::collections::BTreeSet;
 
@@ -30,8 +30,8 @@ pub(super) fn check(looks: &[HostUnderCheck], findings: &mut Vec<Finding>) {
     }
 }
 
-/// On Debian and its kin, sudo looks the host's name up at every call; with a name server that is out of reach, each of
-/// kk's scripts then takes seconds longer.
+/// On Debian and derivatives, sudo resolves the hostname on every call. With an unreachable name server, each of kk's scripts then takes
+/// seconds longer.
 fn hostname(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
     let name = &look.facts.hostname;
     if look.facts.resolves == Some(false) {
@@ -43,7 +43,7 @@ fn hostname(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
     }
 }
 
-/// Members of etcd and nodes listen on their address; other hosts may stand behind one that is translated.
+/// etcd members and nodes listen on their address. Other hosts may be behind NAT.
 fn address(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
     if look.facts.addresses.is_empty() {
         return;
@@ -62,7 +62,7 @@ fn address(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
     }
 }
 
-/// The addresses of a host by which others may reach it.
+/// Returns the addresses at which other hosts can reach this one.
 fn addresses<'a>(look: &HostUnderCheck<'a>) -> BTreeSet<&'a str> {
     look.facts.outer_addresses().map(|address| address.address.as_str()).collect()
 }

@@ -1,4 +1,4 @@
-//! What the kernel must bring: control groups, features, no swap.
+//! Kernel requirements: cgroups, features, no swap.
 
 use super::{Finding, HostUnderCheck, Severity};
 use crate::host::facts::Feature;
@@ -6,15 +6,15 @@ use crate::install::concern::KernelFeature;
 use crate::install::kubernetes::{SYSTEM, SystemVerdict, of_kernel};
 use crate::install::os::kernel;
 
-/// Controllers that the kubelet insists on.
+/// The cgroup controllers that the kubelet requires.
 const CONTROLLERS: &[&str] = &["cpu", "cpuset", "memory", "pids"];
-/// The oldest kernels that Kubernetes is tested on: to 1.33, and from 1.34 on.
+/// The oldest kernels that Kubernetes is tested on: up to 1.33, and from 1.34 on.
 const OLDEST: [(u32, u32); 2] = [(4, 19), (5, 4)];
-/// Since this minor version it is the second.
+/// From this minor version on, the second entry of `OLDEST` applies.
 const TESTED_ON_NEWER: u32 = 34;
-/// The first kernel on which Kubernetes supports control groups of version 2.
+/// The first kernel on which Kubernetes supports cgroup v2.
 const CGROUP_2: (u32, u32) = (5, 8);
-/// Since this minor version the kubelet refuses control groups of version 1 unless it is told otherwise.
+/// From this minor version on, the kubelet refuses cgroup v1 by default.
 const REFUSES_CGROUP_1: u32 = 35;
 
 pub(super) fn check(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
@@ -73,7 +73,7 @@ fn features(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
             (Some(state), Some((module, file))) => {
                 let message = format!("{file} forbids loading the kernel module {module}, and {because}");
                 let hint = format!("Remove the lines for {module} from that file{instead}.");
-                // A module that is loaded works until the next reboot, and one that is built in always does.
+                // A loaded module works until the next reboot, and a built-in one always does.
                 let severity = if *state == Feature::Present { Severity::Warning } else { Severity::Error };
                 findings.push(look.finding("kernel", severity, message, hint));
             }

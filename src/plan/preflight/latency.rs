@@ -1,9 +1,9 @@
-//! How quick the disk is that etcd waits for: each change of the cluster is written through before it counts.
+//! Checks the latency of etcd's disk, because every cluster change waits for a synchronous write.
 
 use super::{Finding, HostUnderCheck};
 use crate::install::etcd::DATA;
 
-/// What etcd's documentation asks of a disk, in seconds.
+/// The maximum latency that etcd's documentation allows, in seconds.
 const MOST: f64 = 0.010;
 
 pub(super) fn check(look: &HostUnderCheck, findings: &mut Vec<Finding>) {

@@ -1,13 +1,13 @@
-//! What the host is: architecture, operating system, size.
+//! Checks the host's architecture, operating system and size.
 
 use super::{Finding, HostUnderCheck};
 use crate::cluster::SelinuxMode;
 
-/// Of a control plane's memory, as kubeadm asks for it.
+/// Minimum memory of a control plane, as kubeadm requires.
 const CONTROL_PLANE_MIB: u64 = 1700;
-/// Of a worker's: the kubelet, the runtime, and a few small pods.
+/// Minimum memory of a worker: the kubelet, the runtime, and a few small pods.
 const WORKER_MIB: u64 = 700;
-/// Processors of a control plane, as kubeadm asks for them.
+/// Minimum CPUs of a control plane, as kubeadm requires.
 const CONTROL_PLANE_CPUS: u32 = 2;
 
 pub(super) fn check(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
@@ -80,7 +80,7 @@ fn size(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
     }
 }
 
-/// kk adds a route to Services where there is no default route, unless it is to leave the operating system alone.
+/// Without a default route, kk adds a route to Services, unless OS configuration is skipped.
 fn route(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
     if !look.is_node() || look.facts.default_interface.is_some() || !look.cluster.spec.system.skip_configure_os {
         return;

@@ -1,4 +1,4 @@
-//! The checks before an installation: what would go wrong later, said before any host is changed. Pure.
+//! Preflight checks: report what would fail later, before any host is changed. Pure.
 
 mod clearing;
 mod clocks;
@@ -31,7 +31,7 @@ use crate::install::{concerns, packages};
 use crate::yaml::nearest;
 pub use needs::PreflightNeeds;
 
-/// Every check by its stable name, with what it is about. `spec.preflight.ignore` of a cluster file takes these names.
+/// Every check's stable name and description. `spec.preflight.ignore` in a cluster file takes these names.
 pub const CHECKS: &[(&str, &str)] = &[
     ("address", "the internalAddress is on an interface of the host"),
     ("arch", "the host's architecture matches the cluster file and the bundle"),
@@ -71,27 +71,26 @@ pub const CHECKS: &[(&str, &str)] = &[
     ("systemd", "the host runs systemd"),
 ];
 
-/// How bad a finding is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Severity {
     /// The installation must not begin.
     Error,
-    /// It may, and somebody should know.
+    /// The installation may proceed, but the operator should know.
     Warning,
 }
 
 /// What a check found.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Finding {
-    /// `None` where it is about no single host.
+    /// `None` if the finding is not about a single host.
     pub host: Option<String>,
-    /// One of [`CHECKS`], or `ignore` for a name that is none.
+    /// One of [`CHECKS`], or `ignore` for an unknown check name.
     pub check: &'static str,
     pub severity: Severity,
     /// A sentence about the host without its name and without a full stop.
     pub message: String,
-    /// What a person can do about it.
+    /// How to fix it.
     pub hint: Option<String>,
 }
 
@@ -104,11 +103,11 @@ impl fmt::Display for Finding {
     }
 }
 
-/// A finding as one line that names all hosts that share it, and what can be done about it.
+/// A finding merged across all hosts that share it, with its hints.
 pub struct SharedFinding<'a> {
     hosts: Vec<&'a str>,
     text: String,
-    /// Each once.
+    /// Without duplicates.
     pub hints: Vec<&'a str>,
 }
 
@@ -122,7 +121,7 @@ impl SharedFinding<'_> {
     }
 }
 
-/// Findings, each once for all its hosts.
+/// Merges identical findings of different hosts.
 pub fn shared(findings: &[Finding]) -> Vec<SharedFinding<'_>> {
     let mut all: Vec<SharedFinding> = Vec::new();
     for finding in findings {
@@ -138,15 +137,14 @@ pub fn shared(findings: &[Finding]) -> Vec<SharedFinding<'_>> {
     all
 }
 
-/// Findings as lines: what several hosts share is one line that names them all.
+/// Formats findings as lines. A finding shared by several hosts is one line that names them all.
 pub fn lines(findings: &[Finding]) -> Vec<String> {
     shared(findings).iter().map(SharedFinding::line).collect()
 }
 
-/// All checks on all hosts. Errors come first, then warnings; within each, hosts in the order of the cluster file.
+/// Runs all checks on all hosts. Errors come first, then warnings; within each, hosts are in cluster file order.
 ///
-/// An error of a check that `spec.preflight.ignore` names is a warning. What a run of kk's that was cut off has left
-/// on a host is no finding.
+/// Errors of the checks in `spec.preflight.ignore` become warnings. Leftovers of an interrupted kk run are not findings.
 pub fn check(cluster: &Cluster, facts: &BTreeMap<String, Facts>, needs: &PreflightNeeds) -> Vec<Finding> {
     let looks: Vec<HostUnderCheck> = cluster
         .spec
@@ -196,7 +194,7 @@ pub fn tools(cluster: &Cluster, host: &Host, facts: &Facts) -> Vec<Tool> {
     tools
 }
 
-/// Every tool that a host may have to get: those that `kk` needs to look at a host at all are not among them.
+/// Returns every tool that may have to be installed on a host, except those that `kk` needs to inspect a host at all.
 pub fn all_tools() -> Vec<Tool> {
     let own = commands::NODES.iter().chain(commands::LATER).copied();
     own.chain(concerns::all().flat_map(|concern| concern.commands.iter().copied()))
@@ -225,7 +223,7 @@ fn unknown_names(cluster: &Cluster) -> Vec<Finding> {
         .collect()
 }
 
-/// One host under the eyes of the checks.
+/// One host, with everything that the checks need.
 struct HostUnderCheck<'a> {
     cluster: &'a Cluster,
     host: &'a Host,
@@ -252,7 +250,7 @@ impl HostUnderCheck<'_> {
         version.split('.').nth(1).and_then(|minor| minor.parse().ok())
     }
 
-    /// A switch of the kubelet's configuration, where the cluster file sets it.
+    /// Returns a boolean of the kubelet's configuration, if the cluster file sets it.
     fn kubelet_switch(&self, key: &str) -> Option<bool> {
         self.cluster.spec.kubernetes.kubelet_configuration.get(key).and_then(serde_json::Value::as_bool)
     }
@@ -261,7 +259,7 @@ impl HostUnderCheck<'_> {
         self.finding(check, Severity::Error, message, hint)
     }
 
-    /// Only a warning on a host that is a node already: it has worked so far.
+    /// Returns an error, or only a warning if the host is already a node, since it has worked so far.
     fn error_if_new(&self, check: &'static str, message: impl Into<String>, hint: impl Into<String>) -> Finding {
         self.finding(check, if self.facts.joined { Severity::Warning } else { Severity::Error }, message, hint)
     }

@@ -1,4 +1,4 @@
-//! How many bytes an installation puts where.
+//! How much disk space an installation needs in each directory.
 
 use std::collections::BTreeMap;
 
@@ -11,19 +11,19 @@ use crate::install::{concerns, os};
 use crate::oci::reference;
 use crate::plan::InstallExtent;
 
-/// An archive and what it becomes when it is unpacked, in sizes of the archive.
+/// Size of an archive plus its unpacked content, as a multiple of the archive's size.
 const UNPACKED: u64 = 4;
-/// An image's compressed layers and what they become, in sizes of the layers.
+/// Size of an image's compressed plus unpacked layers, as a multiple of the compressed size.
 const PULLED: u64 = 4;
 
-/// What the bundle brings for this cluster.
+/// The bundle's requirements for this cluster.
 #[derive(Clone, Debug, Default)]
 pub struct PreflightNeeds {
     /// Architectures that the bundle is for.
     pub arches: Vec<String>,
     /// Host → directory → bytes.
     pub bytes: BTreeMap<String, BTreeMap<String, u64>>,
-    /// Host → the largest file that is uploaded there. One is on its way at a time.
+    /// Host → size of the largest file uploaded to it. Files are uploaded one at a time.
     pub largest: BTreeMap<String, u64>,
     /// The version of containerd, unless it is the static build.
     pub dynamic_containerd: Option<String>,
@@ -32,7 +32,7 @@ pub struct PreflightNeeds {
 }
 
 impl PreflightNeeds {
-    /// Estimates, rather too much than too little. Where the architecture of a host is not declared, the larger counts.
+    /// Estimates generously. If a host's architecture is not declared, the larger size counts.
     pub fn of(cluster: &Cluster, inventory: &Inventory) -> Self {
         let mut needs = Self { arches: inventory.arches.clone(), ..Self::default() };
         let containerd = inventory.arches.iter().find_map(|arch| inventory.component("containerd", arch));
@@ -66,9 +66,8 @@ impl PreflightNeeds {
         needs
     }
 
-    /// What an installation needs that goes so far. Operating systems take no room worth a check. A registry is there
-    /// for the bundle's images, whoever pushes them and when, and its hosts are looked at for all that is to come: once
-    /// something is there, a full disk is a warning and no more.
+    /// Returns the needs of an installation of this extent. OS preparation takes negligible space. Registry hosts are always checked for
+    /// all of the bundle's images, whenever those are pushed, because a full disk is only a warning once something is installed.
     pub fn within(extent: InstallExtent, cluster: &Cluster, inventory: &Inventory) -> Self {
         match extent {
             InstallExtent::Os | InstallExtent::Application => {
@@ -88,7 +87,7 @@ fn matches(host: &Host, arch: &str) -> bool {
     host.arch.as_deref().is_none_or(|declared| declared == arch)
 }
 
-/// Bytes of a component as it arrives, and as it is placed.
+/// Returns the size of a component as uploaded, and as installed.
 fn component(inventory: &Inventory, name: &str, host: &Host) -> (u64, u64) {
     let ours = inventory.components.iter().filter(|component| component.name == name && matches(host, &component.arch));
     let Some(largest) = ours.max_by_key(|component| component.entry.size) else { return (0, 0) };

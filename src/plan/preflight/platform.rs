@@ -4,13 +4,13 @@ use super::{Finding, HostUnderCheck};
 use crate::cluster::NetworkPlugin;
 use crate::version;
 
-/// What containerd's dynamically linked archives need, from 2.0 on.
+/// The glibc version that containerd's dynamically linked archives need, from 2.0 on.
 const CONTAINERD_GLIBC: (u32, u32) = (2, 34);
 /// From this release on, Calico's images are built on UBI 9.
 const CALICO_ON_UBI_9: &str = "3.31";
 /// x86-64-v2, as /proc/cpuinfo names it.
 const X86_64_V2: [&str; 6] = ["cx16", "lahf_lm", "popcnt", "sse4_1", "sse4_2", "ssse3"];
-/// The minimum of Cilium and of Calico. Both also accept the kernel of RHEL 8.
+/// The minimum kernel of Cilium and of Calico. Both also accept the kernel of RHEL 8.
 const PLUGIN_KERNEL: (u32, u32) = (5, 10);
 
 pub(super) fn check(look: &HostUnderCheck, findings: &mut Vec<Finding>) {

@@ -1,4 +1,4 @@
-//! Ports that will be listened on must be free, or held by what kk started there.
+//! Checks that the required ports are free, or used by a service that kk started.
 
 use super::{Finding, HostUnderCheck};
 use crate::install::concerns;

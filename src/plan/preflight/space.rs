@@ -1,15 +1,15 @@
-//! Whether what comes fits on the disks.
+//! Checks that the disks have enough free space.
 
 use std::collections::BTreeMap;
 
 use super::{Finding, HostUnderCheck, Severity};
 use crate::install::os;
 
-/// The kubelet evicts pods when less than this share of the disk with the images is free, unless it is told otherwise.
+/// By default, the kubelet evicts pods when less than this percentage of the image disk is free.
 const PRESSURE_PERCENT: u64 = 15;
 
 pub(super) fn check(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
-    // What is on one disk is wanted of it together.
+    // Sum the needs of directories on the same disk.
     let mut wanted: BTreeMap<&str, (u64, Vec<&str>)> = BTreeMap::new();
     for (folder, bytes) in look.needs.of_host(&look.host.name) {
         let Some(mount) = look.facts.mount_of(folder) else { continue };
@@ -17,7 +17,7 @@ pub(super) fn check(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
         *sum += bytes;
         folders.push(folder);
     }
-    // With a password for sudo, files are in another directory first.
+    // If sudo needs a password, files are staged in another directory first.
     let waypoint = look.facts.waypoint.as_deref();
     let largest = look.needs.largest.get(&look.host.name);
     if let (Some(folder), Some(bytes)) = (waypoint, largest)
@@ -32,7 +32,7 @@ pub(super) fn check(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
     for (path, (bytes, folders)) in wanted {
         let Some(mount) = look.facts.mounts.iter().rfind(|mount| mount.path == path) else { continue };
         if mount.free < bytes {
-            // Where kk has worked before, part of what is wanted is there already.
+            // If kk has run on the host before, some of the data already exists.
             let severity = if look.facts.kk { Severity::Warning } else { Severity::Error };
             findings.push(look.finding(
                 "disk",
@@ -62,7 +62,7 @@ pub(super) fn check(look: &HostUnderCheck, findings: &mut Vec<Finding>) {
     }
 }
 
-/// Bytes for people: `1.5 GiB`.
+/// Formats a size: `1.5 GiB`.
 fn size(bytes: u64) -> String {
     match bytes {
         0..1_048_576 => format!("{} KiB", bytes >> 10),

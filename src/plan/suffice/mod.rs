@@ -1,5 +1,5 @@
-//! Will this bundle suffice for this cluster file? What it needs, what of that is there, and what is there for nothing.
-//! Pure: charts are rendered elsewhere, and what they name is added to the needs.
+//! Checks whether a bundle suffices for a cluster file: what is needed, what of that is present, and what is unused. Pure: charts are
+//! rendered elsewhere, and what they reference is added to the needs.
 
 mod needs;
 mod report;
@@ -11,10 +11,9 @@ use super::InstallExtent;
 use crate::bundle::Inventory;
 use crate::cluster::Cluster;
 
-/// Everything that is missing for an installation that goes so far, sorted; empty when the bundle suffices. Charts are
-/// not looked into.
+/// Returns everything missing for an installation of this extent, sorted; empty if the bundle suffices. Does not inspect charts.
 ///
-/// `arch_of` gives a host's architecture, declared or found.
+/// `arch_of` returns a host's architecture, declared or detected.
 pub fn missing(
     extent: InstallExtent,
     cluster: &Cluster,

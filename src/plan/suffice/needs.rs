@@ -20,19 +20,19 @@ pub struct ClusterNeeds {
     pub packages: BTreeSet<NeededPackages>,
     pub charts: BTreeSet<NeededChart>,
     pub images: BTreeSet<NeededImage>,
-    /// Images that maybe needed.
+    /// Images that may be needed.
     pub possible: BTreeSet<NeededImage>,
-    /// What is known to be missing or wrong without a look at the inventory: what, and what needs it.
+    /// Problems known without consulting the inventory: what is missing or wrong, and what needs it.
     pub faults: BTreeSet<(String, String)>,
     /// Architectures of the hosts that become nodes: every image is needed for each of them.
     pub arches: BTreeSet<String>,
 }
 
-/// A program for an architecture.
+/// A binary for one architecture.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct NeededComponent {
     pub name: String,
-    /// Any where none is named.
+    /// `None` accepts any version.
     pub version: Option<String>,
     pub arch: String,
     pub because: String,
@@ -49,34 +49,34 @@ pub struct NeededPackages {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct NeededChart {
     pub name: String,
-    /// Any where none is named.
+    /// `None` accepts any version.
     pub version: Option<String>,
     pub because: String,
 }
 
-/// An image, by the name that it is asked for.
+/// An image, by the name under which it is requested.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct NeededImage {
     /// `registry.k8s.io/pause`
     pub repository: String,
     pub asked: AskedImage,
     pub because: String,
-    /// An object names it, which may choose the nodes that it runs on.
+    /// Whether a Kubernetes object references it. Such an object may select the nodes that it runs on.
     pub by_object: bool,
 }
 
 /// Which image of a repository.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum AskedImage {
-    /// Whatever the bundle holds: its name is written into the configuration by `kk`.
+    /// Any image that the bundle has, because `kk` writes its name into the configuration.
     Any,
     Tag(String),
-    /// Of an index or of a platform's manifest; the tag before it counts for nothing, as for container runtimes.
+    /// The digest of an index or a platform manifest. A tag before it is ignored, as container runtimes do.
     Digest(Digest),
 }
 
 impl NeededImage {
-    /// From what an object names.
+    /// Creates a need from an image reference.
     fn named(image: &Reference, because: String, by_object: bool) -> Self {
         let asked = match (image.digest(), image.tag()) {
             (Some(digest), _) => AskedImage::Digest(*digest),
@@ -97,8 +97,8 @@ impl NeededImage {
 }
 
 impl ClusterNeeds {
-    /// What an installation from this bundle needs that goes so far: the inventory says what its release of Kubernetes asks for.
-    /// `arch_of` gives a host's architecture, declared or found.
+    /// Returns the needs of an installation of this extent. The inventory lists what its Kubernetes release requires. `arch_of` returns a
+    /// host's architecture, declared or detected.
     pub fn of(
         extent: InstallExtent,
         cluster: &Cluster,
@@ -138,7 +138,7 @@ impl ClusterNeeds {
         needs
     }
 
-    /// Adds programs that the bundle has in a version with which no host can be made what it is to be.
+    /// Reports binaries whose version in the bundle cannot produce the requested installation.
     fn add_old(&mut self, cluster: &Cluster, inventory: &Inventory) {
         let Kubernetes { version: kubernetes, ignore_preflight_errors: ignored, .. } = &cluster.spec.kubernetes;
         for needed in &self.components {
@@ -167,7 +167,7 @@ impl ClusterNeeds {
         let arches: BTreeSet<String> = scope.hosts(cluster).iter().map(|host| arch_of(&host.name)).collect();
         let because = scope.describe();
         for (arch, name) in arches.iter().flat_map(|arch| components.iter().map(move |name| (arch, *name))) {
-            // Kubernetes' own are wanted in the cluster file's version.
+            // Kubernetes binaries must have the cluster file's version.
             let ours = matches!(name, "kubeadm" | "kubelet" | "kubectl");
             self.components.insert(NeededComponent {
                 name: name.to_owned(),
@@ -191,7 +191,7 @@ impl ClusterNeeds {
             });
         }
         for addon in &cluster.spec.addons {
-            // A chart on the operator's own disk needs no bundle, and one in the private registry neither.
+            // A chart on the operator's disk or in the private registry needs no bundle.
             let carried = |chart: &&AddonChart| chart.path.is_empty() && !cluster.has_in_registry(chart);
             if let Some(chart) = addon.sources.chart.as_ref().filter(carried) {
                 self.charts.insert(NeededChart {
@@ -203,18 +203,18 @@ impl ClusterNeeds {
         }
     }
 
-    /// Adds what kubeadm of this release asks for and this cluster file does not turn off: it pulls by these names before it
-    /// starts, whatever containerd is told of the sandbox. A bundle of an older export does not say what that is.
+    /// Adds the images that this release's kubeadm requires and the cluster file does not disable. kubeadm pulls them by these names before
+    /// it starts, regardless of containerd's sandbox setting. Bundles from older exports do not list them.
     fn add_kubeadms(&mut self, cluster: &Cluster, inventory: &Inventory) {
         let kubernetes = &cluster.spec.kubernetes;
         let listed = inventory.release_of(&kubernetes.version).map(|release| release.images.as_slice());
         for image in listed.unwrap_or_default().iter().filter_map(|image| image.parse().ok()) {
             let one = NeededImage::named(&image, format!("kubeadm {}", kubernetes.version), false);
             let turned_off = match one.repository.rsplit('/').next().unwrap_or_default() {
-                // A service of systemd, whatever its type.
+                // etcd runs as a systemd service, whatever its type.
                 "etcd" => true,
                 "kube-proxy" => kubernetes.disable_kube_proxy,
-                // Its tag is written into kubeadm's configuration from what the bundle holds.
+                // Its tag is written into kubeadm's configuration from the bundle's content.
                 "coredns" => true,
                 _ => false,
             };
@@ -226,12 +226,12 @@ impl ClusterNeeds {
         }
     }
 
-    /// Adds something that is missing or wrong, whatever the bundle holds.
+    /// Records a problem that does not depend on the bundle's content.
     pub fn fault(&mut self, what: String, because: &str) {
         self.faults.insert((what, because.to_owned()));
     }
 
-    /// Adds the images that objects name, which are there for `because`: `addon web`, `chart web 1.2.3`.
+    /// Adds the images that objects reference. `because` names their source: `addon web`, `chart web 1.2.3`.
     pub fn add(&mut self, because: &str, named: &BTreeSet<NamedImage>) {
         for one in named {
             let image = NeededImage::named(&one.image, format!("{because}: {}", one.place), true);

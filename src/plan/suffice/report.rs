@@ -1,4 +1,4 @@
-//! What of the needs a bundle has, by the digests that nodes will use.
+//! Matches the needs against a bundle, by the digests that nodes will use.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,23 +12,23 @@ use crate::install::sources::image_in;
 use crate::oci::platform::choose;
 use crate::oci::{Image, Platform};
 
-/// Components that serve whoever installs, and no host.
+/// Components for the operator, not for hosts.
 const TOOLS: [&str; 2] = ["kk", "helm"];
 
-/// Whether a bundle suffices, thing by thing. All lists are sorted.
+/// Whether a bundle suffices, item by item. All lists are sorted.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct SufficiencyReport {
-    /// What is needed and not there.
+    /// Needed but absent.
     pub missing: Vec<Missing>,
-    /// What is there and not needed: no fault, but bytes.
+    /// Present but not needed. Not an error, only wasted space.
     pub unused: Vec<Unused>,
-    /// Images that maybe needed.
+    /// Images that may be needed.
     pub maybe: Vec<Possible>,
-    /// What is needed and there.
+    /// Needed and present.
     pub found: Vec<NeedMet>,
 }
 
-/// One thing that is needed and that the bundle lacks.
+/// A needed item that the bundle lacks.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Missing {
     /// `component kubelet v1.35.4 for amd64`, `image registry.k8s.io/pause`.
@@ -37,35 +37,35 @@ pub struct Missing {
     pub because: String,
 }
 
-/// One thing that the bundle has and that not needed.
+/// An item in the bundle that is not needed.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Unused {
     pub what: String,
-    /// Bytes that are in the bundle for its sake alone.
+    /// Bytes in the bundle that only this item uses.
     pub bytes: u64,
 }
 
-/// An image that maybe needed.
+/// An image that may be needed.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Possible {
     pub what: String,
-    /// Why it is thought of.
+    /// Why it may be needed.
     pub because: String,
     /// Whether the bundle has it for all architectures.
     pub there: bool,
 }
 
-/// One thing that is needed and there.
+/// A needed item that the bundle has.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct NeedMet {
     pub what: String,
     pub arch: String,
-    /// Of a file its own; of an image that of the manifest that nodes of this architecture run.
+    /// A file's digest or, for an image, the digest of the manifest that nodes of this architecture run.
     pub digest: Digest,
     pub because: String,
 }
 
-/// Holds needs against an inventory.
+/// Checks needs against an inventory.
 pub fn report(needs: &ClusterNeeds, inventory: &Inventory) -> SufficiencyReport {
     let (found, missing, used) = (BTreeSet::new(), BTreeSet::new(), UsedEntries::default());
     let mut ledger = SufficiencyLedger { inventory, found, missing, used, maybe: Vec::new() };
@@ -95,18 +95,18 @@ pub fn report(needs: &ClusterNeeds, inventory: &Inventory) -> SufficiencyReport 
     }
 }
 
-/// Whether the same image is needed for certain, for another reason.
+/// Whether the same image is definitely needed for another reason.
 fn certainly(needs: &ClusterNeeds, possible: &NeededImage) -> bool {
     needs.images.iter().any(|one| one.repository == possible.repository && one.asked == possible.asked)
 }
 
-/// What was found, what was not, and what was looked at.
+/// Accumulates the found, missing and used items.
 struct SufficiencyLedger<'a> {
     inventory: &'a Inventory,
     found: BTreeSet<NeedMet>,
     missing: BTreeSet<Missing>,
     used: UsedEntries<'a>,
-    /// Images that are needed on some nodes alone.
+    /// Images that are needed only on some nodes.
     maybe: Vec<Possible>,
 }
 
@@ -187,7 +187,7 @@ impl<'a> SufficiencyLedger<'a> {
         self.used.images.insert(&image.reference);
         for arch in arches {
             let manifest = match needed.asked {
-                // Asked for by the digest of a platform, it is that platform for every node.
+                // An image pinned to a platform's digest is that platform on every node.
                 AskedImage::Digest(digest) if digest != image.digest => {
                     manifest(image, arch).filter(|manifest| *manifest == digest)
                 }
@@ -195,7 +195,7 @@ impl<'a> SufficiencyLedger<'a> {
             };
             match manifest {
                 Some(digest) => self.has(format!("image {}", image.reference), arch, digest, &needed.because),
-                // Whoever wrote the manifest knows that it runs on no other nodes.
+                // The manifest's author knows that the image runs on no other nodes.
                 None if needed.by_object && !image.arches.is_empty() => self.maybe.push(Possible {
                     what: format!("image {} for {arch}", image.reference),
                     because: needed.because.clone(),
@@ -220,7 +220,7 @@ impl<'a> SufficiencyLedger<'a> {
             let what = format!("packages of {} {} for {}", one.id, one.version, one.arch);
             unused.insert(Unused { what, bytes: one.entry.size });
         }
-        // Charts that no addon names are the user's own to install.
+        // Charts that no addon references are for the user to install.
         let shared = SharedBlobs::of(inventory);
         for image in &inventory.images {
             let in_use = self.used.images.contains(image.reference.as_str());
@@ -239,7 +239,7 @@ impl<'a> SufficiencyLedger<'a> {
     }
 }
 
-/// How many images have each blob, and how large it is.
+/// Each blob's size, and the number of images that use it.
 struct SharedBlobs {
     blobs: BTreeMap<Digest, (usize, u64)>,
 }
@@ -262,7 +262,7 @@ impl SharedBlobs {
         self.bytes_of(all)
     }
 
-    /// Of the blobs that one image alone has.
+    /// Returns the total size of the blobs that only one image uses.
     fn bytes_of<'d>(&self, digests: impl IntoIterator<Item = &'d Digest>) -> u64 {
         let own = digests.into_iter().filter_map(|digest| self.blobs.get(digest)).filter(|(images, _)| *images <= 1);
         own.fold(0, |sum, (_, size)| sum.saturating_add(*size))
@@ -275,7 +275,7 @@ fn find<'a>(inventory: &'a Inventory, needed: &NeededImage) -> Option<&'a Image>
         AskedImage::Any => inventory.image(image_in(inventory, &needed.repository)?),
         AskedImage::Tag(tag) => {
             let asked = format!("{}:{tag}", needed.repository);
-            // An image that was carried by tag and digest answers to its tag.
+            // An image exported with both tag and digest matches its tag.
             inventory.images.iter().find(|image| image.reference.split('@').next() == Some(asked.as_str()))
         }
         AskedImage::Digest(digest) => inventory.images.iter().find(|image| {
@@ -286,7 +286,7 @@ fn find<'a>(inventory: &'a Inventory, needed: &NeededImage) -> Option<&'a Image>
     }
 }
 
-/// The manifest of an image that hosts of an architecture run, chosen as container runtimes choose.
+/// Returns the image's manifest for an architecture, selected as container runtimes do.
 fn manifest(image: &Image, arch: &str) -> Option<Digest> {
     let offers: Vec<Option<Platform>> = image.platforms.iter().map(|one| one.platform.parse().ok()).collect();
     let chosen = choose(&[arch.parse().ok()?], &offers).ok()?;

@@ -1,4 +1,4 @@
-//! What is planned for hosts in which state.
+//! Tests the plans for hosts in different states.
 
 use super::{cluster, nothing_holds, planned, planned_for, render};
 use crate::host::Part;
@@ -6,7 +6,7 @@ use crate::install::{EtcdState, HostFindings, NodeState};
 use crate::language::Language;
 use crate::plan::{Plan, Preview, Task};
 
-/// Stages with their hosts and what they wait for, a line each.
+/// Lists the stages with their hosts and dependencies, one per line.
 pub fn outline(plan: &Plan) -> String {
     let mut text = String::new();
     for stage in &plan.stages {
@@ -137,7 +137,7 @@ fn a_plan_shows_no_secret() {
     }
 }
 
-/// A cluster that stands, but for these hosts, which are bare.
+/// Plans for a running cluster in which only these hosts are bare.
 fn standing_but_for(bare: &[&str]) -> Plan {
     planned(|host| if bare.contains(&host) { NodeState::Absent } else { NodeState::Joined })
 }
@@ -177,13 +177,13 @@ fn a_first_control_plane_that_is_new_is_not_where_the_cluster_is_made() {
     let outline = outline(&plan);
     assert!(outline.contains("init: node2 after etcd, etcd-join, etcd-follow\n"), "{outline}");
     assert!(outline.contains("join: node1 node3 node4 after "), "{outline}");
-    // The registry's host is no node, and is led to the first control plane of the file once that is one.
+    // The registry host is not a node. It is pointed to the file's first control plane once that has joined.
     assert!(outline.contains("endpoint: node1 node2 node3 node4 node5 after init, join\n"), "{outline}");
     assert_eq!(lines(&plan, "os", "node5", "endpoint").unwrap(), "192.0.2.12 lb.kubesphere.local\n");
     assert_eq!(lines(&plan, "endpoint", "node5", "endpoint").unwrap(), "192.0.2.11 lb.kubesphere.local\n");
 }
 
-/// What would stand in a member's `etcd.yaml` of this stage's step on this host.
+/// Returns the content that this stage would write to a member's `etcd.yaml` on this host.
 fn beginning(plan: &Plan, stage: &str, host: &str) -> Vec<String> {
     let stage = plan.stages.iter().find(|candidate| candidate.name == stage);
     let tasks = stage.iter().flat_map(|stage| &stage.tasks);

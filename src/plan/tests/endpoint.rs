@@ -1,4 +1,4 @@
-//! Balancers before the API servers, and what becomes of one when the cluster file names another.
+//! Tests the load balancers in front of the API servers, and switching from one to another.
 
 use super::create::outline;
 use super::{cluster, nothing, planned_for, with_inputs};
@@ -14,7 +14,7 @@ fn with(balancer: LoadBalancer) -> Cluster {
     cluster
 }
 
-/// What becomes of files below these directories and of `/etc/hosts`, a line each.
+/// Lists the changes to files below these directories and to `/etc/hosts`, one per line.
 fn files(plan: &Plan, host: &str) -> String {
     let tasks = plan.stages.iter().flat_map(|stage| stage.tasks.iter().map(move |task| (&stage.name, task)));
     let mut text = String::new();
@@ -68,7 +68,7 @@ fn a_virtual_address_is_raised_before_workers_are_led_to_it() {
     ");
 }
 
-/// When the first control plane of the cluster file joins again, the name leads every host elsewhere, the registry's too.
+/// While the file's first control plane rejoins, the endpoint name points elsewhere on every host, including the registry's.
 #[test]
 fn only_workers_wait_for_an_answer_at_the_virtual_address() {
     with_inputs(&with(LoadBalancer::Keepalived), |inputs| {

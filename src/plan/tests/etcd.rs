@@ -1,4 +1,4 @@
-//! What is planned for snapshots of etcd and for putting one back.
+//! Tests the plans for taking and restoring etcd snapshots.
 
 use std::io::Write;
 use std::process::{Command, Stdio};

@@ -15,7 +15,7 @@ fn with_harbor() -> Cluster {
     cluster
 }
 
-/// Tasks in registries, with the hosts where these run.
+/// Returns the registry tasks, each with its registry's host.
 fn managed(plan: &Plan) -> Vec<(String, RegistryTask)> {
     let managed = plan.tasks().filter_map(|task| match task {
         Task::Operator(OperatorWork::ManageRegistry(work)) => {
@@ -231,7 +231,7 @@ fn services_of_the_site_take_the_place_of_harbors_own() {
     +  redirect:
     +    disable: true
     "#);
-    // Neither commands nor titles have a password, and each has the place of the data.
+    // Neither commands nor titles contain a password, and each has the data directory.
     for part in plan.tasks().flat_map(Task::steps).flat_map(|step| &step.parts) {
         let Part::Command(command) = part else { continue };
         for text in [&command.title, &command.check, &command.apply] {

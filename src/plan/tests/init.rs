@@ -22,7 +22,7 @@ fn nothing_follows_what_was_asked_for() {
     ");
 }
 
-/// What is done on a host in a stage; keys and passwords differ between two plans, and `Debug` leaves them out.
+/// Returns a host's work in a stage. Keys and passwords differ between two plans, but `Debug` omits them.
 fn work(plan: &Plan, stage: &str, host: &str) -> Option<String> {
     let stage = plan.stages.iter().find(|candidate| candidate.name == stage)?;
     stage.tasks.iter().find_map(|task| match task {

@@ -1,4 +1,4 @@
-//! A running cluster as it speaks of itself, made from a cluster file.
+//! Simulates the live settings of a running cluster from a cluster file.
 
 use std::collections::BTreeMap;
 
@@ -10,10 +10,10 @@ use crate::host::facts::KubeletSettings;
 use crate::install::concerns;
 use crate::install::kubernetes::running_settings::{LiveCluster, OnHost, wanted};
 
-/// What kubeadm v1.35.4 writes where nobody has said anything.
+/// The defaults that kubeadm v1.35.4 writes.
 const DEFAULTS: &str = include_str!("../../../tests/fixtures/kubeadm-defaults-v1.35.4.yaml");
 
-/// What the cluster says that was made from this file, on the hosts that are nodes.
+/// Returns the live settings of a cluster created from this file, for the hosts that are nodes.
 pub fn made_from(cluster: &Cluster, is_node: impl Fn(&str) -> bool) -> LiveCluster {
     let defaults: Vec<Value> = serde_saphyr::from_multiple(DEFAULTS).unwrap();
     let kind = |document: Value| (document["kind"].as_str().unwrap().to_owned(), document);
@@ -84,7 +84,7 @@ fn marked(cluster: &Cluster, host: &crate::cluster::Host) -> crate::install::kub
         taints.push(json!({ "key": "node-role.kubernetes.io/control-plane", "effect": "NoSchedule" }));
         marks.push("taint:node-role.kubernetes.io/control-plane:NoSchedule".into());
     }
-    // Of others.
+    // A label that kk did not set.
     labels.insert("kubernetes.io/hostname".into(), host.name.clone());
     crate::install::kubernetes::running_settings::LiveNode { labels, taints, marks: marks.join(",") }
 }

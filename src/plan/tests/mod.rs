@@ -109,7 +109,7 @@ pub fn inventory() -> Inventory {
     }
 }
 
-/// Keeps nothing: every run of a test has keys of its own.
+/// Stores nothing, so every test run has its own keys.
 struct Forgetful;
 
 impl KeyStore for Forgetful {
@@ -126,7 +126,7 @@ impl KeyStore for Forgetful {
     }
 }
 
-/// The plan for hosts that are in these states; etcd runs where kubeadm has begun.
+/// Returns the plan for hosts in these states. etcd runs on the hosts where kubeadm has started.
 fn planned(node: impl Fn(&str) -> NodeState) -> super::Plan {
     planned_for(&cluster(), |host| HostFindings {
         arch: "amd64".into(),
@@ -138,19 +138,19 @@ fn planned(node: impl Fn(&str) -> NodeState) -> super::Plan {
     })
 }
 
-/// The plan for this cluster on hosts of which this was found.
+/// Returns the plan for this cluster, given these host findings.
 fn planned_for(cluster: &Cluster, found: impl Fn(&str) -> HostFindings) -> super::Plan {
     with_found(cluster, found, |inputs| super::create(inputs, true).expect("a plan can be made"))
 }
 
-/// The sample with so many hosts, all but five of them further workers.
+/// Returns the sample with `count` hosts. All beyond the first five are workers.
 pub fn many(count: usize) -> Cluster {
     let mut cluster = cluster();
     let worker = cluster.spec.hosts[3].clone();
     for number in cluster.spec.hosts.len()..count {
         let mut host = worker.clone();
         host.name = format!("worker{number}");
-        // Documentation has no thousand addresses.
+        // The documentation ranges have fewer than a thousand addresses.
         host.address = format!("198.18.{}.{}", number / 250, number % 250 + 1);
         host.internal_address.clone_from(&host.address);
         cluster.spec.role_groups.0.entry("worker".into()).or_default().push(host.name.clone());
@@ -173,12 +173,12 @@ fn many_nodes_keep_the_order_of_their_roles() {
     }
 }
 
-/// The plan for hosts on which nothing is yet.
+/// Returns the plan for bare hosts.
 pub fn bare(cluster: &Cluster) -> super::Plan {
     planned_for(cluster, nothing)
 }
 
-/// What is found on a host on which nothing is yet.
+/// Returns the findings of a bare host.
 pub fn nothing(_: &str) -> HostFindings {
     HostFindings {
         arch: "amd64".into(),
@@ -190,7 +190,7 @@ pub fn nothing(_: &str) -> HostFindings {
     }
 }
 
-/// The plans that end early, for hosts on which nothing is yet: operating systems, the registry, and with its images.
+/// Returns the partial plans for bare hosts: operating systems, the registry, and the registry with its images.
 pub fn beginnings(cluster: &Cluster) -> [super::Plan; 3] {
     with_found(cluster, nothing, |inputs| {
         [super::init_os(inputs), super::init_registry(inputs, false), super::init_registry(inputs, true)]
@@ -198,7 +198,7 @@ pub fn beginnings(cluster: &Cluster) -> [super::Plan; 3] {
     })
 }
 
-/// What is built from a cluster whose hosts are all nodes.
+/// Calls `then` with the inputs for a cluster whose hosts are all nodes.
 pub fn with_inputs<T>(cluster: &Cluster, then: impl FnOnce(&Inputs) -> T) -> T {
     let found = |_: &str| HostFindings {
         arch: "amd64".into(),
@@ -211,7 +211,7 @@ pub fn with_inputs<T>(cluster: &Cluster, then: impl FnOnce(&Inputs) -> T) -> T {
     with_found(cluster, found, then)
 }
 
-/// The accounts of the registry, with the passwords of the file or others that are always the same.
+/// Returns the registry accounts, with the file's passwords or fixed ones.
 fn accounts(cluster: &Cluster) -> RegistryAccounts {
     let registry = &cluster.spec.registry;
     let auth = cluster.registry_name().and_then(|name| registry.auths.get(&name).cloned()).unwrap_or_default();
@@ -240,7 +240,7 @@ fn login(username: &str, password: &str) -> Account {
     }
 }
 
-/// What is built where some hosts are nodes already: of a cluster that was made from the same file.
+/// Calls `then` with the inputs for a cluster in which some hosts are already nodes, installed from the same file.
 pub fn with_found<T>(cluster: &Cluster, found: impl Fn(&str) -> HostFindings, then: impl FnOnce(&Inputs) -> T) -> T {
     let runs = cluster.control_planes().into_iter().any(|host| found(&host.name).node == NodeState::Joined);
     let live = runs.then(|| live::made_from(cluster, |host| found(host).node == NodeState::Joined));
@@ -308,7 +308,7 @@ fn with_keys<T>(
     then(&inputs)
 }
 
-/// A host that is so far, with its member of etcd.
+/// Returns the findings of a host in this state, including its etcd member.
 fn found(node: NodeState) -> HostFindings {
     let etcd = if node == NodeState::Absent { EtcdState::Absent } else { EtcdState::Member };
     HostFindings {
@@ -321,7 +321,7 @@ fn found(node: NodeState) -> HostFindings {
     }
 }
 
-/// What is found on hosts where nothing of the plan holds.
+/// Returns a survey in which no part of the plan is satisfied.
 pub(crate) fn nothing_holds(plan: &Plan) -> Survey {
     let mut survey = Survey::default();
     for (stage, body) in plan.stages.iter().enumerate() {
@@ -336,7 +336,7 @@ pub(crate) fn nothing_holds(plan: &Plan) -> Survey {
     survey
 }
 
-/// The whole plan as a dry run shows it there.
+/// Renders the whole plan, as a dry run would if no part were satisfied.
 pub(crate) fn render(plan: &Plan) -> String {
     let text = Preview::new(plan, &nothing_holds(plan)).text;
     let (headline, rest) = text.split_once('\n').unwrap();

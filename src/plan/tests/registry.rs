@@ -1,4 +1,4 @@
-//! What nodes know of the registry, and when they are led to it.
+//! Tests the registry configuration of nodes, and when it is applied.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
@@ -24,7 +24,7 @@ fn files(plan: &Plan) -> Vec<(String, String, String)> {
     files
 }
 
-/// What stands in a node's file for the registry's own name.
+/// Returns a node's `hosts.toml` for the registry's own name.
 fn mirror(plan: &Plan, registry: &str) -> String {
     let path = format!("/etc/containerd/certs.d/{registry}/hosts.toml");
     let found = files(plan).into_iter().find(|(host, file, _)| host == "node4" && *file == path);
@@ -39,7 +39,7 @@ fn basic(account: &str) -> String {
     format!("  authorization = \"Basic {}\"", BASE64.encode(account))
 }
 
-/// The sample without a registry of kk's: the site's own, with the operator's account.
+/// Returns the sample with an external registry and the operator's account.
 fn foreign() -> Cluster {
     let mut cluster = cluster();
     cluster.spec.role_groups.0.remove("registry");
@@ -92,7 +92,7 @@ fn a_registry_of_the_site_has_an_account_for_nodes_where_one_is_named() {
     assert!(files(&plan).iter().all(|(_, _, text)| !text.contains(&BASE64.encode("robot-push:hush-hush"))));
 }
 
-/// Nodes of a cluster that stands pull at any time: the port that they are led to answers by then.
+/// Nodes of a running cluster pull at any time, so the port must respond before they are pointed to it.
 #[test]
 fn nodes_are_led_to_the_registry_when_it_serves_them() {
     for (cluster, waits) in [(cluster(), true), (foreign(), false)] {
@@ -110,7 +110,7 @@ fn nodes_are_led_to_the_registry_when_it_serves_them() {
 #[test]
 fn a_registry_that_has_no_service_for_nodes_yet_is_renewed_without() {
     with_inputs(&cluster(), |inputs| {
-        // The first four are the pair of files, and what is about the registry's own port.
+        // The first four parts are the key pair's files and those for the registry's main port.
         let parts = registry::renewed(inputs.cluster, inputs.keys).unwrap();
         assert_eq!(parts.len(), 6);
         for part in parts.into_iter().skip(4) {
@@ -148,7 +148,7 @@ fn each_of_several_hosts_gets_the_images_and_nodes_ask_them_in_turn() {
     assert_eq!(written, ["node5", "node3"]);
 }
 
-/// The registries that a node asks for images of `source`, in their order, and the whole file.
+/// Returns the registries that a node tries for images of `source`, in order, and the whole file.
 fn asked(plan: &Plan, source: &str) -> (Vec<String>, toml::Value) {
     let path = format!("/etc/containerd/certs.d/{source}/hosts.toml");
     let text = files(plan).into_iter().find(|(host, file, _)| host == "node4" && *file == path).unwrap().2;
@@ -231,7 +231,7 @@ fn nodes_show_the_certificate_that_a_registry_asks_for() {
     });
 }
 
-/// The company's CA says for which names the registry may present its certificate.
+/// The company's CA determines the names for which the registry's certificate is valid.
 #[test]
 fn the_registry_presents_the_certificate_of_the_cluster_file() {
     use crate::install::certs::{CertificateRequest, Supplied, Usage, authority, leaf};

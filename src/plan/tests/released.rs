@@ -1,4 +1,4 @@
-//! Templates that sites have taken from earlier releases, and changed or not: they render as they did.
+//! Tests that templates copied from earlier releases, modified or not, still render the same.
 
 use std::collections::BTreeMap;
 use std::io::Read;

@@ -1,4 +1,4 @@
-//! What is planned when certificates are renewed.
+//! Tests the plans for certificate renewal.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,4 +1,4 @@
-//! What is planned in each pass of a rotation of authorities.
+//! Tests the plan of each pass of a CA rotation.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -61,7 +61,7 @@ fn one_member_and_one_control_plane_at_a_time_and_all_trust_before() {
     assert_eq!(after("etcd"), Some(vec!["etcd-files".into()]));
 }
 
-/// What is due is known by the file as it was found: whatever else changes it comes later.
+/// Renewal is decided from the file as it was found, so other changes to it must come later.
 #[test]
 fn kubeconfigs_are_renewed_before_they_are_changed() {
     let text = render(&planned(&Authority::ALL, Pass::Sign));

@@ -1,4 +1,4 @@
-//! Container runtimes, and nodes that change theirs.
+//! Tests container runtimes, and migration between them.
 
 use std::time::Duration;
 

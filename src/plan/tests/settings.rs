@@ -1,5 +1,5 @@
-//! Fields of the cluster file that change after the cluster was made: each is changed in turn, on a new cluster and on one that
-//! runs, and its row says what becomes of it.
+//! Tests changes to the cluster file after installation. Each field is changed in turn, on a new cluster and on a running one, and its row
+//! states the expected effect.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -25,7 +25,7 @@ use crate::install::release::{HelmHome, Release, Tools};
 use crate::install::scripts::PreparedScript;
 use crate::plan::{Plan, Task, create, release, scripts_after, scripts_before};
 
-/// Keys of one site, so that two plans differ in nothing else than their clusters.
+/// Stores one site's keys, so that two plans differ only in their clusters.
 #[derive(Clone, Default)]
 struct Kept(RefCell<BTreeMap<String, String>>);
 
@@ -45,7 +45,7 @@ impl KeyStore for Kept {
     }
 }
 
-/// Everything that hosts would be told, secrets too.
+/// Returns everything that would be sent to hosts, including secrets.
 fn told(plan: &Plan) -> String {
     let mut text = String::new();
     for stage in &plan.stages {
@@ -89,14 +89,14 @@ fn planned(cluster: &Cluster, keys: &Kept, live: Option<&LiveCluster>) -> Result
     )
 }
 
-/// The scripts that a job makes ready, without files.
+/// Prepares scripts as a job does, without files.
 fn scripts(phase: &str, scripts: &[CustomScript]) -> Vec<PreparedScript> {
     let prepared =
         |script: &CustomScript| PreparedScript { id: phase.into(), script: script.clone(), materials: Vec::new() };
     scripts.iter().map(prepared).collect()
 }
 
-/// The releases that a job makes of addons, without their charts.
+/// Builds the releases of addons as a job does, without their charts.
 fn releases(cluster: &Cluster) -> Vec<Release> {
     let release = |name: &str, values: Vec<SecretString>| Release {
         name: name.to_owned(),
@@ -118,7 +118,7 @@ fn releases(cluster: &Cluster) -> Vec<Release> {
     implied.chain(cluster.spec.addons.iter().map(|addon| release(&addon.name, Vec::new()))).collect()
 }
 
-/// Every field of a schema below an address, with those of the elements of a list that is not empty.
+/// Collects every schema field below a path, including those of the elements of non-empty lists.
 fn fields(root: &Value, schema: &Value, now: &Value, at: &str, all: &mut Vec<(String, Value)>) {
     let mut schema = schema;
     while let Some(name) = schema["$ref"].as_str().or_else(|| schema["anyOf"][0]["$ref"].as_str()) {
@@ -137,7 +137,7 @@ fn fields(root: &Value, schema: &Value, now: &Value, at: &str, all: &mut Vec<(St
     }
 }
 
-/// What the field may be instead.
+/// Returns alternative values for the field.
 fn others(at: &str, schema: &Value, now: &Value) -> Vec<Value> {
     let own = match at {
         "/roleGroups" => Some(json!({
@@ -193,7 +193,7 @@ fn with(base: &Value, at: &str, value: Value) -> Cluster {
         };
     }
     *place = value;
-    // Another name of a host is another one wherever it stands.
+    // Renaming a host changes its name everywhere.
     if at == "/hosts/0/name" {
         spec = serde_json::from_str(&spec.to_string().replace("\"node1\"", "\"other\"")).unwrap();
     }
@@ -217,7 +217,7 @@ fn each_field_has_a_row_that_says_what_becomes_of_a_change() {
     }
 }
 
-/// Changes every field below `within` of a cluster that was made so, and of one that runs.
+/// Changes every field below `within`, on a new cluster and on a running one.
 fn hold_rows(made: Cluster, within: &str) {
     let base = serde_json::to_value(&made.spec).unwrap();
     let (keys, live) = (Kept::default(), made_from(&made, |_| true));
@@ -235,7 +235,7 @@ fn hold_rows(made: Cluster, within: &str) {
     let mut rows: Vec<&str> = known.iter().map(|field| field.path).collect();
     rows.retain(|row| row.replace('.', "/").starts_with(&format!("spec{within}")));
     let mut wrong = Vec::new();
-    // Settings of networks that are not chosen, and of parts that are not installed.
+    // Settings of unselected network plugins, and of components that are not installed.
     let mut off = vec!["/network/calico", "/network/kubeovn", "/network/hybridnet"];
     let parts = [("/monitoring/", made.spec.monitoring.enabled), ("/logging/", made.spec.logging.enabled)];
     if !made.spec.registry.kind.is_harbor() {
@@ -257,7 +257,7 @@ fn hold_rows(made: Cluster, within: &str) {
         let row = known.iter().find(|field| field.path == path);
         rows.retain(|row| *row != path);
         let (Some(row), Some(changed)) = (row, changed.first()) else {
-            // Of what registries have in common, Harbor refuses some.
+            // Harbor rejects some of the common registry settings.
             if (row.is_some() && within.is_empty()) || !changed.is_empty() {
                 wrong.push(format!(
                     "{path}: {} row, {} changes",
@@ -269,7 +269,7 @@ fn hold_rows(made: Cluster, within: &str) {
         };
         let mut live = live.clone();
         if path == "spec.hosts[].name" {
-            // What is found on a host is known by its name in the file.
+            // Host findings are keyed by the host's name in the file.
             live.hosts = live.hosts.into_iter().map(|(name, host)| (name.replace("node1", "other"), host)).collect();
         }
         let refused: Vec<&str> = refused(changed, &live).iter().map(|refused| refused.path).collect();

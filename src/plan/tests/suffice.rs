@@ -1,4 +1,4 @@
-//! What a bundle lacks.
+//! Tests what a bundle lacks.
 
 use std::collections::BTreeSet;
 
@@ -58,7 +58,7 @@ fn images_are_wanted_for_the_hosts_architecture() {
     assert!(text.contains("component etcd for arm64 (role etcd)"), "{text}");
 }
 
-/// A report on the sample, with what these objects ask for.
+/// Returns a report on the sample, including the needs of these objects.
 fn held(objects: &str, change: impl FnOnce(&mut crate::bundle::Inventory)) -> SufficiencyReport {
     let mut inventory = inventory();
     change(&mut inventory);
@@ -110,7 +110,7 @@ fn what_nothing_asks_for_is_listed() {
         later.components[0].version = "v1.36.3".into();
         later.components[0].entry.path = "files/kubelet/v1.36.3/amd64/kubelet".into();
         inventory.components.extend(later.components.clone());
-        // Tools are for whoever installs.
+        // Tools are for the operator.
         for (name, path) in [("helm", "files/helm"), ("kk", "files/kk")] {
             later.components[0].name = name.into();
             later.components[0].entry.path = path.into();
@@ -172,7 +172,7 @@ fn images_are_settled_by_the_digest_that_nodes_run() {
     {
         assert_eq!(asked(reference), (vec![amd64], Vec::new()));
     }
-    // A node of one architecture cannot run another's.
+    // A node cannot run an image of another architecture.
     assert_eq!(asked(format!("{web}@{arm64}")), (Vec::new(), vec![format!("image {web}:1 for amd64")]));
     assert_eq!(asked(format!("{web}:2")), (Vec::new(), vec![format!("image {web}:2")]));
     assert_eq!(asked(format!("quay.io/y/web@{index}")), (Vec::new(), vec![format!("image quay.io/y/web@{index}")]));
@@ -224,7 +224,7 @@ fn kubeadm_pulls_by_its_own_names() {
     ];
     let release =
         |version: &str| KubernetesNeeds { version: version.into(), images: images.map(str::to_owned).to_vec() };
-    // The sandbox is the pause that there is; kubeadm wants its own besides.
+    // The sandbox uses the bundle's pause image; kubeadm also requires its own.
     let text = lacks("amd64", |inventory| inventory.kubernetes = vec![release("v1.35.4")]);
     assert_eq!(text, "image registry.k8s.io/pause:3.10.9 (kubeadm v1.35.4)");
     assert_eq!(lacks("amd64", |inventory| inventory.kubernetes = vec![release("v1.36.3")]), "");

@@ -1,4 +1,4 @@
-//! What forbids an upgrade as the cluster is now. Pure; all findings come at once, before anything is changed.
+//! Checks that can forbid an upgrade in the cluster's current state. Pure. All findings are reported together, before anything changes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,44 +7,44 @@ use crate::cluster::Cluster;
 use crate::install::etcd::path::NoPath;
 use crate::install::upgrade_facts::UpgradeFacts;
 
-/// Checks that a user may pass over by name, with `--ignore`.
+/// Checks that a user may skip by name, with `--ignore`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum IgnorableCheck {
-    /// Clients use versions of the API that the new release does not have.
+    /// Clients use API versions that the new release removes.
     RemovedApis,
-    /// A PodDisruptionBudget lets no pod go.
+    /// A PodDisruptionBudget allows no eviction.
     Budgets,
     /// A certificate has expired.
     Certificates,
 }
 
-/// Something that stands in the way.
+/// A problem that blocks the upgrade.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UpgradeObstacle {
     pub message: String,
     pub hint: String,
-    /// Whether it may be passed over.
+    /// The check's name, if it may be skipped.
     pub soft: Option<IgnorableCheck>,
 }
 
 /// A cluster before its upgrade: everything that is known of it.
 pub struct ClusterToUpgrade<'a> {
     pub cluster: &'a Cluster,
-    /// Host → what it said.
+    /// Facts by host.
     pub facts: &'a BTreeMap<String, UpgradeFacts>,
-    /// The last release of the way.
+    /// The final release of the upgrade path.
     pub target: &'a KubernetesRelease,
-    /// Members of etcd that are not well, each with why.
+    /// Unhealthy etcd members, each with the reason.
     pub sick_members: &'a [String],
-    /// Why etcd cannot go to the bundle's release.
+    /// Why etcd cannot be upgraded to the bundle's version.
     pub etcd: Option<&'a NoPath>,
-    /// Certificates that have expired, each with where.
+    /// Expired certificates, each with its location.
     pub expired: &'a [String],
-    /// Hosts that the upgrade does without: how they are stands in nobody's way.
+    /// Hosts that the upgrade skips. Their state blocks nothing.
     pub left_out: &'a BTreeSet<String>,
 }
 
-/// What stands in the way, hard things first.
+/// Returns the obstacles, those that cannot be skipped first.
 pub fn findings(state: &ClusterToUpgrade) -> Vec<UpgradeObstacle> {
     let mut findings = nodes(state);
     findings.extend(state.sick_members.iter().map(|member| {
@@ -81,7 +81,7 @@ fn nodes(state: &ClusterToUpgrade) -> Vec<UpgradeObstacle> {
     for host in state.cluster.nodes().into_iter().filter(|host| !state.left_out.contains(&host.name)) {
         match listed.iter().find(|node| node.name == host.name) {
             None => findings.push(hard(format!("{} is not a node of the cluster yet", host.name), finish)),
-            // An earlier run has begun with it and not ended: to go on is what may fix it.
+            // An earlier run left this node half upgraded, and resuming may fix it.
             Some(node) if !node.ready && is_between(state.facts, &node.name, &node.kubelet) => {}
             Some(node) if !node.ready => findings.push(hard(
                 format!("node {} is not ready", host.name),
@@ -101,8 +101,8 @@ fn nodes(state: &ClusterToUpgrade) -> Vec<UpgradeObstacle> {
     findings
 }
 
-/// Nodes that are not ready though their hosts answer, and may be so in a moment: those whose network was just put back.
-/// One that an earlier run left halfway is not waited for, as only the upgrade makes it ready.
+/// Returns the nodes that are not Ready although their hosts respond, and may become Ready soon, such as after a network outage. Excludes
+/// half-upgraded nodes, which only the upgrade can make Ready.
 pub fn not_ready_yet(
     cluster: &Cluster,
     facts: &BTreeMap<String, UpgradeFacts>,
@@ -116,7 +116,7 @@ pub fn not_ready_yet(
         .collect()
 }
 
-/// Whether kubeadm has upgraded the host to another release than that of the kubelet which was last seen to run.
+/// Whether kubeadm has upgraded the host to a release other than that of the last kubelet seen running.
 fn is_between(facts: &BTreeMap<String, UpgradeFacts>, host: &str, kubelet: &str) -> bool {
     facts.get(host).and_then(|facts| facts.begun.as_deref()).is_some_and(|begun| begun != kubelet)
 }
@@ -138,7 +138,7 @@ fn removed_apis(state: &ClusterToUpgrade) -> Vec<UpgradeObstacle> {
 fn budgets(state: &ClusterToUpgrade) -> Vec<UpgradeObstacle> {
     let mut nodes = state.facts.values().flat_map(|facts| &facts.nodes);
     if nodes.all(|node| node.kubelet == state.target.as_str()) {
-        // None is emptied.
+        // No node is drained.
         return Vec::new();
     }
     let budgets = state.facts.values().flat_map(|facts| &facts.budgets);

@@ -1,20 +1,20 @@
-//! Which releases a cluster goes through on its way to another one. Pure.
+//! Computes the releases that a cluster passes through during an upgrade. Pure.
 
 use std::collections::BTreeMap;
 
 use super::KubernetesRelease;
 
-/// Kubelets may be as many minors older than the API server that they ask (Kubernetes, "Version Skew Policy").
+/// Maximum number of minor versions that a kubelet may lag behind its API server (Kubernetes, "Version Skew Policy").
 const SKEW: u32 = 3;
 
-/// What runs where, by host.
+/// The running versions, by host.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RunningVersions {
     pub api_servers: BTreeMap<String, KubernetesRelease>,
     pub kubelets: BTreeMap<String, KubernetesRelease>,
 }
 
-/// Why there is no way to the asked release.
+/// Why there is no upgrade path to the requested release.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NoUpgradePath {
     #[error("no control plane reports the release of its API server")]
@@ -57,11 +57,11 @@ impl NoUpgradePath {
     }
 }
 
-/// The releases from the one that runs to `target`, one minor after the other; empty where nothing is older than it.
+/// Returns the releases from the running one to `target`, one minor version at a time. Empty if nothing is older than `target`.
 ///
-/// `carried` are the releases that the bundle holds. Of several of one minor the highest is taken. Where an earlier run
-/// was cut off, or has left hosts out, its minor is finished first: API servers must be alike before the next one, and
-/// kubeadm leaves out no minor on other nodes either.
+/// `carried` are the bundle's releases; the highest patch of each minor version is used. If an earlier run was interrupted or skipped
+/// hosts, its minor version is finished first: API servers must match before the next one, and kubeadm cannot skip a minor version on other
+/// nodes either.
 pub fn hops(
     standing: &RunningVersions,
     target: &KubernetesRelease,
@@ -83,7 +83,7 @@ pub fn hops(
     let mut at = lowest.clone();
     let behind = kubelets.iter().any(|(version, _)| version.minor < highest.minor);
     if (highest > lowest || behind) && highest.minor < target.minor {
-        // A later patch of the minor finishes it as well, and may be what fixes it.
+        // A later patch of the same minor version also finishes it, and may contain the fix.
         let finishing = carried.iter().filter(|one| one.minor == highest.minor && **one >= highest).max();
         at = finishing.cloned().unwrap_or(highest);
         hops.push(at.clone());
@@ -157,7 +157,7 @@ mod tests {
     fn what_was_begun_is_finished_first() {
         let kubelets = ["v1.34.4", "v1.33.13", "v1.33.13"];
         assert_eq!(way(&["v1.34.4", "v1.33.13", "v1.33.13"], &kubelets, "v1.35.4", &ALL).unwrap(), "v1.34.4 v1.35.4");
-        // All API servers are there, and a worker is not.
+        // All API servers are upgraded, but one worker is not.
         assert_eq!(way(&["v1.34.4"; 3], &["v1.34.4", "v1.33.13"], "v1.34.4", &ALL).unwrap(), "v1.34.4");
         assert_eq!(way(&["v1.35.4"; 3], &["v1.35.4", "v1.34.4"], "v1.36.3", &ALL).unwrap(), "v1.35.4 v1.36.3");
         assert_eq!(way(&["v1.35.4"; 3], &["v1.35.4", "v1.35.0"], "v1.36.3", &ALL).unwrap(), "v1.36.3");

@@ -1,4 +1,4 @@
-//! What is already on a host.
+//! Tests for software that is already on a host.
 
 use super::*;
 
@@ -19,7 +19,7 @@ fn ports() {
     Error: worker: port 10261 is for flannel's health, and the process exporter listens there [ports]
     Error: store: port 443 is for the registry, and the process nginx listens there [ports]
     ");
-    // A half-finished run of kk's own.
+    // An unfinished kk run.
     assert_eq!(
         found(|_, facts| {
             let master = on(facts, "master");
@@ -63,7 +63,7 @@ fn what_a_removal_that_was_cut_off_has_left() {
     Error: master: a kk delete node master was interrupted there, and files that an installation needs are gone [clearing]
     Error: worker: a kk delete cluster was interrupted there, and files that an installation needs are gone [clearing]
     ");
-    // A host that was not there when the last cluster was deleted is no reason to delete this one.
+    // A host that was offline when the last cluster was deleted is no reason to delete this one.
     let hint = |stands: bool| {
         let cluster = cluster();
         let mut facts = cluster.spec.hosts.iter().map(|host| (host.name.clone(), healthy(host))).collect();
@@ -115,7 +115,7 @@ fn what_others_installed() {
     Warning: worker: a kubelet is installed there, but not by kk [cluster]
     Warning: worker: containerd is installed there (/lib/systemd/system/containerd.service), but not by kk [runtime]
     ");
-    // The hosts of the cluster have moved: whoever reset them would lose it.
+    // The cluster's hosts have moved, and resetting them would destroy it.
     let mut facts: BTreeMap<_, _> =
         cluster().spec.hosts.iter().map(|host| (host.name.clone(), healthy(host))).collect();
     let master = on(&mut facts, "master");

@@ -1,4 +1,4 @@
-//! Hosts on which a default bundle cannot work, from the lines that their script prints.
+//! Tests with hosts on which a default bundle cannot work, based on their script output.
 
 use super::*;
 use crate::host::facts::parse;

@@ -1,4 +1,4 @@
-//! What a machine is and has.
+//! Tests of a machine's properties and resources.
 
 use super::*;
 
@@ -133,7 +133,7 @@ fn disks() {
     Error: store: /mnt/registry has 3.0 GiB free, and 4.0 GiB are needed there for /mnt/registry [disk]
     Warning: worker: / will have less than 15 % of its 40.0 GiB free, and the kubelet then evicts pods [disk]
     ");
-    // What kk brought before exists already.
+    // Files from an earlier kk run already exist.
     insta::assert_snapshot!(found(|_, facts| {
         on(facts, "master").mounts[0].free = 2 * GIB;
         on(facts, "master").kk = true;

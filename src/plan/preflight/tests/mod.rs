@@ -1,4 +1,4 @@
-//! Every check on hosts that are as they should be but for one thing.
+//! Tests each check on hosts that are healthy except for one thing.
 
 mod existing;
 mod hardened;
@@ -82,7 +82,7 @@ fn needs() -> PreflightNeeds {
     PreflightNeeds { arches: vec!["amd64".into()], bytes, largest, ..PreflightNeeds::default() }
 }
 
-/// What is found when these changes are made to the cluster file and to healthy hosts.
+/// Returns the findings after applying these changes to the cluster file and to healthy hosts.
 fn found(change: impl FnOnce(&mut Cluster, &mut BTreeMap<String, Facts>)) -> String {
     let mut cluster = cluster();
     let mut facts = cluster.spec.hosts.iter().map(|host| (host.name.clone(), healthy(host))).collect();
