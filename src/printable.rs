@@ -1,10 +1,10 @@
-//! Text of others (bundles, registries, hosts, users' files) made safe before a terminal, a log or a page shows it.
+//! Sanitizes untrusted text (from bundles, registries, hosts, users' files) for a terminal, a log or a page.
 //!
-//! A character that cannot be seen, or that changes how others are seen, is shown as its number: `\u{202e}`. Which ones those are
-//! is Unicode's own data. Letters of every script, combining marks and emoji stay as they are.
+//! A character that is invisible, or that changes how others are displayed, is shown as its code point: `\u{202e}`. Unicode's own data
+//! determines which ones those are. Letters of every script, combining marks and emoji are unchanged.
 //!
-//! [`value`] is for one name, version or cell; [`message`] for sentences and what programs wrote; [`page`] for what kk has put
-//! together from them. Programs get exact data: [`json`] writes the same characters in JSON's own escapes.
+//! [`value`] is for one name, version or cell; [`message`] for sentences and command output; [`page`] for text that kk has assembled from
+//! them. Machine-readable output stays exact: [`json`] writes the same characters as JSON escapes.
 
 use std::borrow::Cow;
 use std::fmt::Write;
@@ -12,16 +12,16 @@ use std::sync::LazyLock;
 
 use regex::{Captures, Regex};
 
-/// So many characters of a value are shown, and of a word in a message.
+/// Maximum number of characters shown of a value, or of a word in a message.
 pub const LONGEST_VALUE: usize = 512;
-/// So many characters of a message are shown.
+/// Maximum number of characters shown of a message.
 pub const LONGEST_MESSAGE: usize = 64 << 10;
 
-/// Finds what needs a look. The group `fine` is an invisible character in its rightful place: inside an emoji that is made of
-/// several, or behind a Chinese character of which it chooses a form.
+/// Matches characters that may need escaping. The group `fine` matches legitimate invisible characters: inside an emoji sequence, or a
+/// variation selector after a Chinese character.
 ///
-/// `C` is control, format, private and unassigned; `Zl` and `Zp` are separators of lines and paragraphs. Braille's blank is the
-/// one letter that is nothing but empty.
+/// `C` is control, format, private use and unassigned; `Zl` and `Zp` are line and paragraph separators. The Braille blank is the one other
+/// character that renders as nothing.
 const PATTERN: &str = r"(?x)
     (?P<fine>
         [\p{Extended_Pictographic}--\p{C}] [\x{fe0e}\x{fe0f}\p{Emoji_Modifier}]?
@@ -43,7 +43,7 @@ pub fn chain(error: &dyn std::error::Error) -> String {
     text
 }
 
-/// One value on one line: line breaks and tabs are spaces, and a long value is cut: `aaa… (4096 characters)`.
+/// Sanitizes a value for one line: line breaks and tabs become spaces, and a long value is truncated: `aaa… (4096 characters)`.
 pub fn value(text: &str) -> String {
     let line = match text.contains(['\n', '\t']) {
         true => Cow::Owned(text.replace("\r\n", " ").replace(['\n', '\t'], " ")),
@@ -52,7 +52,7 @@ pub fn value(text: &str) -> String {
     page(&cut(&line, LONGEST_VALUE))
 }
 
-/// A message, which may have several lines. A word as long as no name is cut as a value is, and so is the whole.
+/// Sanitizes a message, which may have several lines. Truncates overlong words like values, and also the whole message.
 pub fn message(text: &str) -> String {
     let text = cut(text, LONGEST_MESSAGE);
     if text.len() <= LONGEST_VALUE {
@@ -68,7 +68,7 @@ pub fn message(text: &str) -> String {
     page(&words.collect::<String>())
 }
 
-/// A text of kk's own in which such values stand, as long as it is.
+/// Sanitizes kk's own text that contains such values, without truncating it.
 pub fn page(text: &str) -> String {
     let text = if text.contains('\r') { Cow::Owned(text.replace("\r\n", "\n")) } else { Cow::Borrowed(text) };
     escape(&text, |hidden, out| {
@@ -76,7 +76,7 @@ pub fn page(text: &str) -> String {
     })
 }
 
-/// JSON that means the same, with these characters in JSON's escapes: they stand in its strings only.
+/// Returns equivalent JSON with these characters escaped. They can occur only inside its strings.
 pub fn json(text: &str) -> String {
     escape(text, |hidden, out| {
         for unit in hidden.encode_utf16(&mut [0; 2]) {
@@ -85,7 +85,7 @@ pub fn json(text: &str) -> String {
     })
 }
 
-/// Escapes what is invisible in a text in YAML's double quotes, which has another escape for high numbers than JSON.
+/// Escapes invisible characters in a double-quoted YAML string. YAML escapes high code points differently from JSON.
 pub fn yaml_quoted(text: &str) -> String {
     escape(text, |hidden, out| {
         let _ = match u32::from(hidden) {
@@ -95,7 +95,7 @@ pub fn yaml_quoted(text: &str) -> String {
     })
 }
 
-/// An address without what may be a secret in it: a user name and password before the host, and what follows a question mark.
+/// Removes possible secrets from a URL: the user name and password, and the query string.
 pub fn address(text: &str) -> String {
     let (scheme, rest) = match text.find("://") {
         Some(at) => text.split_at(at + 3),
@@ -103,7 +103,7 @@ pub fn address(text: &str) -> String {
     };
     let (authority, path) = rest.split_at(rest.find(['/', '?', '#']).unwrap_or(rest.len()));
     let host = authority.rsplit_once('@').map_or(authority, |(_, host)| host);
-    // A slash in a password ends what looks like the host, and the password goes on behind it.
+    // A slash in a password ends what looks like the host, and the password continues after it.
     let is_port = |port: &str| port.is_empty() || port.parse::<u16>().is_ok() || port.ends_with(']');
     if path.contains('@') && host.rsplit_once(':').is_some_and(|(_, port)| !is_port(port)) {
         return format!("{scheme}…");
@@ -114,7 +114,7 @@ pub fn address(text: &str) -> String {
     }
 }
 
-/// Whether all of a text can be seen as it is.
+/// Whether a text can be displayed unchanged.
 pub fn is_plain(text: &str) -> bool {
     !text.contains(['\n', '\t']) && page(text) == text
 }
@@ -136,14 +136,14 @@ fn escape(text: &str, write: impl Fn(char, &mut String)) -> String {
             });
             shown.into_owned()
         }
-        // The pattern is ours and tested. Without it nothing but ASCII is known to be harmless.
+        // The pattern is constant and tested. Without it, only ASCII is known to be harmless.
         None => {
             text.split_inclusive(|_| true).map(|one| if one.is_ascii() { one.into() } else { escaped(one) }).collect()
         }
     }
 }
 
-/// The first so many characters, and how many there are in all where those are not all.
+/// Truncates a text to `longest` characters, and appends its full length if it was longer.
 fn cut(text: &str, longest: usize) -> Cow<'_, str> {
     match text.char_indices().nth(longest) {
         Some((end, _)) => Cow::Owned(format!("{}… ({} characters)", &text[..end], text.chars().count())),
@@ -157,7 +157,7 @@ mod tests {
 
     use super::*;
 
-    /// Written out by hand and by number, so that a mistake in the pattern is not in the test too.
+    /// Lists the code points by hand, so that the test does not share a mistake with the pattern.
     fn is_dangerous(letter: char) -> bool {
         matches!(u32::from(letter),
             0..=8 | 0xb..=0x1f | 0x7f..=0x9f | 0xad | 0x61c | 0x115f | 0x1160 | 0x180e | 0x200b..=0x200c | 0x200e..=0x200f
@@ -165,7 +165,7 @@ mod tests {
             | 0xfffe..=0xffff | 0xe0000..=0xe00ff | 0xf0000..=0x10ffff)
     }
 
-    /// Texts with many of them.
+    /// Generates texts with many dangerous characters.
     fn any_text() -> impl Strategy<Value = String> {
         let odd =
             "[\u{1b}\u{7f}-\u{9f}\u{200b}-\u{200f}\u{2028}-\u{202e}\u{2066}-\u{2069}\u{feff}\u{e0020}-\u{e007f}]{1,4}";
@@ -185,7 +185,7 @@ mod tests {
             }
             let one = value(&text);
             prop_assert!(!one.contains(['\n', '\t']));
-            // Each character is at most ten: `\u{10ffff}`.
+            // Each character expands to at most ten: `\u{10ffff}`.
             prop_assert!(one.chars().count() <= 10 * LONGEST_VALUE + 30);
             prop_assert!(message(&text).chars().count() <= 10 * LONGEST_MESSAGE);
             prop_assert_eq!(page(&page(&text)), page(&text));

@@ -1,4 +1,4 @@
-//! Sizes and times as people read them.
+//! Human-readable sizes and times.
 
 use std::process::Command;
 use std::time::Duration;
@@ -38,7 +38,7 @@ pub fn seconds(value: f64) -> String {
     }
 }
 
-/// Bytes as people write them: `700M`, `4G`, `4GiB` and `4096`; K, M and G count in 1024s, KB, MB and GB in 1000s.
+/// Parses a size such as `700M`, `4G`, `4GiB` or `4096`. K, M and G are powers of 1024; KB, MB and GB are powers of 1000.
 pub fn parse_bytes(text: &str) -> Result<u64, String> {
     let digits = text.find(|char: char| !char.is_ascii_digit()).unwrap_or(text.len());
     let (number, unit) = text.split_at(digits);
@@ -56,7 +56,7 @@ pub fn parse_bytes(text: &str) -> Result<u64, String> {
     count.ok_or_else(|| "write a number of bytes, or one with K, M or G: 700M, 4G".into())
 }
 
-/// Bytes as Kubernetes writes them ("Quantity" in its API reference): whole numbers with a suffix, such as `20Gi`.
+/// Parses a Kubernetes size ("Quantity" in its API reference): an integer with a suffix, such as `20Gi`.
 pub fn parse_quantity(text: &str) -> Option<u64> {
     let digits = text.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(text.len());
     let (number, suffix) = text.split_at(digits);
@@ -75,7 +75,7 @@ pub fn parse_quantity(text: &str) -> Option<u64> {
     number.parse::<u64>().ok()?.checked_mul(unit)
 }
 
-/// Any quantity of Kubernetes that is not negative: `1.5Gi`, `500m`, `1e9`.
+/// Parses any non-negative Kubernetes quantity: `1.5Gi`, `500m`, `1e9`.
 pub fn parse_amount(text: &str) -> Option<f64> {
     let number = text.trim_end_matches(|last: char| last.is_ascii_alphabetic());
     let power = |letter: &str| ["K", "M", "G", "T", "P", "E"].into_iter().zip(1..).find(|(one, _)| *one == letter);
@@ -92,7 +92,7 @@ pub fn parse_amount(text: &str) -> Option<f64> {
     number.parse::<f64>().ok().map(|number| number * factor).filter(|amount| amount.is_finite() && *amount >= 0.0)
 }
 
-/// A size as Kubernetes writes it when it is asked for an object: `8Gi` for `8192Mi`.
+/// Returns the canonical form in which Kubernetes reports a size: `8Gi` for `8192Mi`.
 pub fn canonical_quantity(text: &str) -> Option<String> {
     let size = parse_quantity(text)?;
     let (step, units) = match text.ends_with('i') {
@@ -124,15 +124,15 @@ pub fn parse_age(text: &str) -> Result<Duration, String> {
     seconds.map(Duration::from_secs).ok_or_else(|| "write a number with m, h, d or w: 30d, 12h".into())
 }
 
-/// `2026-11-24 03:07:43 UTC` for seconds since 1970; the number itself where no calendar has such a day.
+/// Formats seconds since 1970 as `2026-11-24 03:07:43 UTC`. Returns the plain number if it is out of range.
 pub fn moment(since: i64) -> String {
     let format = format_description!("[year]-[month]-[day] [hour]:[minute]:[second] UTC");
     let moment = OffsetDateTime::from_unix_timestamp(since).ok();
     moment.and_then(|moment| moment.format(&format).ok()).unwrap_or_else(|| since.to_string())
 }
 
-/// The same moment as a clock of this zone shows it: `2026-11-24 11:07:43 UTC+8`. Takes the form of [`moment`] and that of
-/// RFC 3339; any other text stays as it is.
+/// Converts a time to this zone: `2026-11-24 11:07:43 UTC+8`. Accepts the format of [`moment`] and RFC 3339; returns any other text
+/// unchanged.
 pub fn on_clock(text: &str, zone: UtcOffset) -> String {
     let format = format_description!("[year]-[month]-[day] [hour]:[minute]:[second]");
     let written = text.strip_suffix(" UTC").and_then(|text| PrimitiveDateTime::parse(text, &format).ok());
@@ -147,7 +147,7 @@ pub fn on_clock(text: &str, zone: UtcOffset) -> String {
     there.map_or_else(|| text.to_owned(), |there| format!("{there} UTC{zone}"))
 }
 
-/// The zone of this machine's clock, as `date` says; UTC where that is not there.
+/// Returns this machine's UTC offset according to `date`, or UTC if `date` is unavailable.
 pub fn machine_zone() -> UtcOffset {
     let format = format_description!("[offset_hour sign:mandatory][offset_minute]");
     let output = Command::new("date").arg("+%z").output().map(|output| output.stdout).unwrap_or_default();

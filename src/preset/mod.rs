@@ -1,5 +1,5 @@
-//! Addons that `kk` knows by name: data in `manifests/addons`, one file each, and charts of its own in `manifests/charts`. For the
-//! connected side: a bundle carries the files of the addons that its manifest names, and inside the gap those alone count.
+//! Built-in addons: one file each in `manifests/addons`, with kk's own charts in `manifests/charts`. For the connected side: a bundle
+//! includes the files of the addons that its manifest names, and inside the air gap only those are used.
 
 use std::collections::BTreeMap;
 
@@ -12,27 +12,27 @@ use crate::oci::reference;
 static PRESETS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/manifests/addons");
 static CHARTS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/manifests/charts");
 
-/// A file of `manifests/addons`, under the name of the addon.
+/// A file in `manifests/addons`, named after the addon.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Preset {
-    /// What it is for, in one line.
+    /// A one-line description.
     pub about: String,
-    /// What a user must know before it is delivered: a licence, the end of a project.
+    /// What a user must know before delivery, such as a licence or a project's end of life.
     #[serde(default)]
     pub note: String,
     pub namespace: String,
     pub chart: PresetChart,
-    /// Presets that it cannot do without; they are carried and installed before it.
+    /// Required presets. They are bundled too, and installed first.
     #[serde(default)]
     pub needs: Vec<String>,
-    /// Programs for hosts: name in the catalog → version.
+    /// Binaries for hosts: name in the catalog → version.
     #[serde(default)]
     pub components: BTreeMap<String, String>,
-    /// Every image that it runs, those that no pod names at first among them.
+    /// Every image that it runs, including those that no pod references initially.
     #[serde(default)]
     pub images: Vec<String>,
-    /// Over the values of the chart; what a cluster file says is over them.
+    /// Overrides the chart's values, and is overridden by the cluster file.
     #[serde(default)]
     pub values: Value,
 }
@@ -43,17 +43,17 @@ pub struct Preset {
 pub struct PresetChart {
     pub name: String,
     pub version: String,
-    /// Where it is published, as in a manifest. Empty: it is in `manifests/charts`.
+    /// The chart repository, as in a manifest. Empty for a chart in `manifests/charts`.
     #[serde(default)]
     pub repo: String,
 }
 
-/// Whether an image is made of `kk` itself when a bundle is made: nobody publishes it.
+/// Whether an image is built from `kk` itself at export time, instead of being pulled.
 pub fn is_own_image(reference: &str) -> bool {
     reference.starts_with("kk.local/")
 }
 
-/// Why there is no such preset.
+/// Why a preset cannot be loaded.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PresetError {
     #[error("there is no addon {name:?}; known are {known}")]
@@ -69,20 +69,14 @@ pub fn names() -> Vec<&'static str> {
     names
 }
 
-/// The file of a preset.
-///
-/// # Errors
-/// There is none of this name.
+/// Returns the text of a preset's file. Fails if there is no such preset.
 pub fn text(name: &str) -> Result<&'static str, PresetError> {
     let file = names().contains(&name).then(|| PRESETS.get_file(format!("{name}.yaml"))).flatten();
     file.and_then(|file| file.contents_utf8())
         .ok_or_else(|| PresetError::Unknown { name: name.to_owned(), known: names().join(", ") })
 }
 
-/// Reads the file of a preset, of this `kk` or of a bundle.
-///
-/// # Errors
-/// It is none.
+/// Parses a preset file, built in or from a bundle. Fails if it is invalid.
 pub fn read(name: &str, text: &str) -> Result<Preset, PresetError> {
     serde_saphyr::from_str(text).map_err(|error| PresetError::Faulty {
         name: name.to_owned(),
@@ -90,10 +84,7 @@ pub fn read(name: &str, text: &str) -> Result<Preset, PresetError> {
     })
 }
 
-/// These presets and all that they need, each after what it needs.
-///
-/// # Errors
-/// There is none of such a name.
+/// Returns these presets and their dependencies, dependencies first. Fails on an unknown name.
 pub fn with_needs<'a>(names: impl IntoIterator<Item = &'a str>) -> Result<Vec<(String, Preset)>, PresetError> {
     let mut all: Vec<(String, Preset)> = Vec::new();
     for name in names {
@@ -111,7 +102,7 @@ pub fn with_needs<'a>(names: impl IntoIterator<Item = &'a str>) -> Result<Vec<(S
     Ok(all)
 }
 
-/// For a preset with a chart of `kk`'s own: its images, each with the one of `wanted` that has the same repository.
+/// For a preset with one of `kk`'s own charts: pairs each of its images with the image in `wanted` that has the same repository.
 pub fn replaced_images(name: &str, wanted: &[String]) -> Vec<(String, String)> {
     let preset = text(name).and_then(|text| read(name, text)).ok().filter(|preset| preset.chart.repo.is_empty());
     let replace = |old: String| {
@@ -122,7 +113,7 @@ pub fn replaced_images(name: &str, wanted: &[String]) -> Vec<(String, String)> {
     preset.into_iter().flat_map(|preset| preset.images).filter_map(replace).collect()
 }
 
-/// The files of a chart of `kk`'s own, by their paths in it; `None` where it has none of this name.
+/// Returns the files of one of `kk`'s own charts, by relative path. `None` if there is no such chart.
 pub fn chart(name: &str) -> Option<BTreeMap<String, &'static [u8]>> {
     fn collect(dir: &'static Dir<'static>, root: &std::path::Path, files: &mut BTreeMap<String, &'static [u8]>) {
         for file in dir.files() {

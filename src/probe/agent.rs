@@ -1,4 +1,4 @@
-//! What runs in a probe pod: an echo server, and the checks against another one.
+//! The agent in a probe pod: an echo server, and the checks against another pod's server.
 
 use std::io::{self, Read, Write};
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, TcpListener, TcpStream, ToSocketAddrs, UdpSocket};
@@ -7,14 +7,14 @@ use std::{env, fs, thread};
 
 use super::{Answer, Check, PORT, Request};
 
-/// How long one attempt waits.
+/// Timeout for one attempt.
 const ATTEMPT: Duration = Duration::from_secs(2);
-/// How long a check is repeated: routes and endpoints of new pods take a moment to spread.
+/// How long a check is retried, because routes and endpoints of new pods take a moment to propagate.
 const PATIENCE: Duration = Duration::from_secs(30);
 
 /// Echoes until the process is killed.
 pub fn serve() -> io::Result<()> {
-    // The first takes both families, where the kernel has IPv6.
+    // The first address is dual-stack if the kernel has IPv6.
     let any = [SocketAddr::from((Ipv6Addr::UNSPECIFIED, PORT)), SocketAddr::from((Ipv4Addr::UNSPECIFIED, PORT))];
     echo(&TcpListener::bind(&any[..])?, UdpSocket::bind(&any[..])?);
     Ok(())
@@ -80,7 +80,8 @@ fn mtu() -> io::Result<usize> {
     fs::read_to_string("/sys/class/net/eth0/mtu")?.trim().parse().map_err(io::Error::other)
 }
 
-/// One packet of this size there and back. TCP would prove less: offloading carries its segments past a virtual link's MTU.
+/// Sends one packet of this size and waits for its echo. TCP would prove less, because offloading lets its segments exceed a virtual link's
+/// MTU.
 fn echoes(address: SocketAddr, mtu: usize) -> io::Result<()> {
     let (any, headers) = match address {
         SocketAddr::V4(_) => (IpAddr::from(Ipv4Addr::UNSPECIFIED), 28),
@@ -96,7 +97,7 @@ fn echoes(address: SocketAddr, mtu: usize) -> io::Result<()> {
     }
 }
 
-/// A TLS port answers plain HTTP with an error, and that is answer enough.
+/// A TLS port responds to plain HTTP with an error, which is enough.
 fn api_answers() -> io::Result<()> {
     let variable = |name| env::var(name).map_err(io::Error::other);
     let address = variable("KUBERNETES_SERVICE_HOST")?.parse().map_err(io::Error::other)?;
@@ -106,7 +107,7 @@ fn api_answers() -> io::Result<()> {
     stream.read_exact(&mut [0])
 }
 
-/// Any address will do: CoreDNS may still have that of the probe before in its cache.
+/// Any address counts, because CoreDNS may still have the previous probe's address cached.
 fn resolves(name: &str) -> io::Result<()> {
     (name, PORT).to_socket_addrs().map(drop)
 }

@@ -1,4 +1,4 @@
-//! The proof that a cluster works for pods. One pod on each node checks the next node, a Service, DNS and the API server, so the cost is
+//! Verifies that a cluster works for pods. One pod on each node checks the next node, a Service, DNS and the API server, so the cost is
 //! linear. [`agent`] runs in those pods, and `kube::probe` creates them. This module is pure.
 
 pub mod agent;
@@ -8,9 +8,9 @@ use std::net::IpAddr;
 
 use serde::{Deserialize, Serialize};
 
-/// Another name of kk's own image. Only bundles whose `kk` has the agent carry it; the tag is the version of [`Request`] and [`Answer`].
+/// An alias of kk's own image, present only in bundles whose `kk` has the agent. The tag is the version of [`Request`] and [`Answer`].
 pub const IMAGE: &str = "kk.local/probe:1";
-/// The agent echoes TCP and UDP on it.
+/// The port on which the agent echoes TCP and UDP.
 pub const PORT: u16 = 8080;
 
 /// What to probe.
@@ -23,7 +23,7 @@ pub struct ClusterProbe {
     /// The hosts that have kubectl, in the order in which they are tried.
     pub control_planes: Vec<String>,
     pub dns_domain: String,
-    /// What carries packets of pods between nodes, such as `UDP 8472`; `None` where they are routed as they are.
+    /// The tunnel for pod traffic between nodes, such as `UDP 8472`; `None` with native routing.
     pub transport: Option<String>,
     /// A failure is only a warning.
     pub ignored: bool,
@@ -60,7 +60,7 @@ pub struct Answer {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// `peer` is the node itself where there is no other.
+    /// `peer` is the node itself if there is no other.
     Passed {
         peer: String,
     },
@@ -83,7 +83,7 @@ impl Outcome {
         }
     }
 
-    /// A sentence about this node.
+    /// Describes this node's outcome in one sentence.
     pub fn describe(&self, node: &str) -> String {
         match self {
             Self::Passed { peer } if peer == node => {
@@ -112,7 +112,7 @@ impl Outcome {
 pub struct Outcomes(pub BTreeMap<String, Outcome>);
 
 impl Outcomes {
-    /// The earliest check that failed, with a line for each node on which it did. Later checks fail because of it.
+    /// Returns the earliest check that failed, with a line for each node on which it did. Later failures are its consequences.
     pub fn first_failure(&self) -> Option<(Check, BTreeMap<&str, String>)> {
         let check = |outcome: &Outcome| match outcome {
             Outcome::Failed { check, .. } => Some(*check),
@@ -123,7 +123,7 @@ impl Outcomes {
         Some((first, failed.map(|(node, outcome)| (node.as_str(), outcome.describe(node))).collect()))
     }
 
-    /// Reason → the nodes that were not checked for it.
+    /// Reason → the nodes that were not checked for that reason.
     pub fn unknown(&self) -> BTreeMap<&str, Vec<String>> {
         let mut unknown: BTreeMap<&str, Vec<String>> = BTreeMap::new();
         for (node, outcome) in &self.0 {

@@ -1,21 +1,21 @@
-//! Secrets of several lines: private keys, and what a Secret of Kubernetes holds.
+//! Multi-line secrets: private keys, and the data of Kubernetes Secrets.
 
 use std::ops::Range;
 use std::sync::LazyLock;
 
 use regex::Regex;
 
-/// No private key has more lines: one whose end was cut off does not take the rest of a log with it.
+/// Maximum lines of a private key, so that a truncated key does not hide the rest of a log.
 const LONGEST_KEY: usize = 300;
 
-/// No Secret is longer: etcd takes no more than 1.5 MiB.
+/// Maximum size of a Secret: etcd accepts at most 1.5 MiB.
 const LONGEST_SECRET: usize = 2 << 20;
 
 /// `kind: Secret` as a line of YAML or JSON.
 static SECRET_LINE: LazyLock<Option<Regex>> =
     LazyLock::new(|| Regex::new(r#"(?m)^(?P<lead>[ ]*(?:- )?)["']?kind["']?:[ ]*["']?Secret["']?,?[ \r]*$"#).ok());
 
-/// The same inside a line, with its quotes escaped or not, and the objects that hold what is secret.
+/// `kind: Secret` inside a line, with or without escaped quotes, and the objects that contain the secret data.
 static SECRET_INSIDE: LazyLock<Option<Regex>> = LazyLock::new(|| Regex::new(r#"\\*"kind\\*":\s?\\*"Secret\\*""#).ok());
 static DATA_INSIDE: LazyLock<Option<Regex>> =
     LazyLock::new(|| Regex::new(r#"\\*"(?:data|stringData)\\*":\s?\{([^{}\n]*)\}?"#).ok());
@@ -48,12 +48,12 @@ pub(super) fn find(text: &str, found: &mut Vec<Range<usize>>) {
     }
 }
 
-/// From `-----BEGIN … PRIVATE KEY-----` to its end, be it on one line or on many.
+/// Finds everything from `-----BEGIN … PRIVATE KEY-----` to the end marker, on one line or many.
 fn keys(text: &str, found: &mut Vec<Range<usize>>) {
     let is_end = |line: &str| line.find("-----END ").filter(|at| line[*at..].contains("PRIVATE KEY"));
     let (mut at, mut headless_done) = (0, 0);
     while let Some(start) = text[at..].find("PRIVATE KEY").map(|found| at + found) {
-        // Between the dashes and these words stands no more than a kind of key.
+        // Only the key type comes between the dashes and these words.
         let near = text.floor_char_boundary(start.saturating_sub(40)).max(at);
         let line = text[near..start].rfind('\n').map_or(near, |at| near + at + 1);
         let begin = text[line..start].rfind("-----BEGIN ").map(|begin| line + begin);
@@ -61,7 +61,7 @@ fn keys(text: &str, found: &mut Vec<Range<usize>>) {
             let mut end = begin;
             for line in text[begin..].split_inclusive('\n').take(LONGEST_KEY) {
                 if let Some(last) = is_end(line) {
-                    // With the dashes behind it.
+                    // Include the trailing dashes.
                     let behind = &line[last + "-----END ".len()..];
                     let close = behind.find("-----").map_or(behind.trim_end().len(), |at| at + 5);
                     end += last + "-----END ".len() + close;
@@ -82,7 +82,7 @@ fn keys(text: &str, found: &mut Vec<Range<usize>>) {
     }
 }
 
-/// Where the lines of a key begin whose first ones were cut off.
+/// Returns the start of a key whose first lines were cut off.
 fn headless(text: &str, end: usize) -> usize {
     let is_key = |line: &&str| {
         let word = line.trim().rsplit(' ').next().unwrap_or_default();
@@ -92,15 +92,15 @@ fn headless(text: &str, end: usize) -> usize {
     end - lines.map(str::len).sum::<usize>()
 }
 
-/// Adds what stands below `data:` and `stringData:` in the object that has a line at `at` and keys indented by `indent`. It
-/// begins behind `from`; where it ends is returned.
+/// Adds the values below `data:` and `stringData:` in the object that has a line at `at` and keys indented by `indent`. The object starts
+/// after `from`. Returns its end.
 fn data(text: &str, from: usize, at: usize, indent: usize, found: &mut Vec<Range<usize>>) -> usize {
     let depth = |line: &str| line.len() - line.trim_start_matches([' ', '-']).len();
     let inside = |line: &&str| {
         let bare = line.trim();
         !bare.starts_with("---") && (bare.is_empty() || depth(line) >= indent)
     };
-    // The object begins where a list's dash stands, or where lines are further left.
+    // The object starts at a list dash, or after a line with less indentation.
     let mut start = at;
     for line in text[from..at].split_inclusive('\n').rev().take_while(inside) {
         if text[start..].starts_with(&" ".repeat(indent.saturating_sub(2))) && is_item(&text[start..], indent) {
@@ -131,7 +131,7 @@ fn data(text: &str, from: usize, at: usize, indent: usize, found: &mut Vec<Range
                 found.push(offset + open + 1..end);
             }
         } else if hiding && line_depth > indent {
-            // Names of entries are no secrets; a line without one belongs to the entry above.
+            // Entry names are not secret. A line without a name continues the entry above.
             let value = line.find(": ").filter(|_| line_depth <= indent + 4).map_or(line_depth, |colon| colon + 2);
             if offset + value < end {
                 found.push(offset + value..end);
@@ -142,7 +142,7 @@ fn data(text: &str, from: usize, at: usize, indent: usize, found: &mut Vec<Range
     offset
 }
 
-/// Whether a line begins an item of a list whose keys are indented so far.
+/// Whether a line starts a list item whose keys have this indentation.
 fn is_item(line: &str, indent: usize) -> bool {
     indent >= 2 && line.get(indent - 2..indent) == Some("- ") && line[..indent - 2].trim().is_empty()
 }

@@ -1,10 +1,10 @@
-//! Takes secrets out of texts that nobody has read: logs, configurations, what programs complain of. Pure.
+//! Redacts secrets from unreviewed text: logs, configuration, error output. Pure.
 //!
-//! Several nets, one behind the other: secrets that the site knows are taken out wherever they stand; so is what follows a name
-//! that says "password" ([`named`]), private keys and Secrets of Kubernetes ([`blocks`]), and what has the form of a token or a hash
-//! ([`rules`]; the forms are data in `manifests/secrets`, most of them kept by others).
+//! Several detectors are combined: secrets that the site knows, wherever they appear; values after a name such as "password" ([`named`]);
+//! private keys and Kubernetes Secrets ([`blocks`]); and anything shaped like a token or a hash ([`rules`]; the patterns are in
+//! `manifests/secrets`, mostly maintained upstream).
 //!
-//! What only looks like a secret is lost too. Lines stay where they are, so that what is told of line 40 is still there.
+//! False positives are redacted too. Line numbers are preserved, so a reference to line 40 stays valid.
 
 mod blocks;
 mod name;
@@ -22,25 +22,25 @@ use secrecy::{ExposeSecret, SecretString};
 
 pub use name::names_secret;
 
-/// What stands in place of a secret wherever a text is shown.
+/// The placeholder for a secret in any displayed text.
 pub const HIDDEN: &str = "********";
 
-/// Secrets that are shorter would take half of every text with them.
+/// Minimum length of a known secret. Shorter ones would match too much text.
 const SHORTEST: usize = 6;
 
-/// A text without what looks like a secret.
+/// Redacts everything that looks like a secret.
 pub fn clean(text: &str) -> String {
     Redactor::default().clean(text)
 }
 
-/// Takes out what a site knows, and what looks like a secret.
+/// Redacts a site's known secrets, and everything that looks like a secret.
 #[derive(Default)]
 pub struct Redactor {
     known: Option<AhoCorasick>,
 }
 
 impl Redactor {
-    /// One that knows these.
+    /// Creates a redactor for these known secrets.
     pub fn new(known: impl IntoIterator<Item = SecretString>) -> Self {
         let spellings: Vec<String> = known.into_iter().flat_map(|secret| spellings(secret.expose_secret())).collect();
         let known = AhoCorasick::builder().match_kind(aho_corasick::MatchKind::LeftmostLongest).build(&spellings);
@@ -60,7 +60,7 @@ impl Redactor {
     }
 }
 
-/// How a secret may stand in a text: as it is, line by line, and as JSON, URLs and Kubernetes write it.
+/// Returns the encodings of a secret to search for: verbatim, line by line, and as JSON, URLs and Kubernetes encode it.
 fn spellings(secret: &str) -> Vec<String> {
     let mut all: Vec<String> = secret.lines().map(|line| line.trim().to_owned()).collect();
     let json = serde_json::Value::from(secret).to_string();
@@ -74,7 +74,7 @@ fn spellings(secret: &str) -> Vec<String> {
     all
 }
 
-/// The text with [`HIDDEN`] in place of these pieces. One that spans lines leaves as many lines.
+/// Replaces these ranges with [`HIDDEN`], preserving the number of lines.
 fn without(text: &str, mut found: Vec<Range<usize>>) -> String {
     found.sort_unstable_by_key(|piece| piece.start);
     let mut clean = String::with_capacity(text.len());
@@ -86,7 +86,7 @@ fn without(text: &str, mut found: Vec<Range<usize>>) -> String {
             continue;
         }
         clean.push_str(&text[at..start]);
-        // Pieces that touch are one.
+        // Merge adjacent ranges.
         if start > at || at == 0 || !clean.ends_with(HIDDEN) {
             clean.push_str(HIDDEN);
         }

@@ -1,6 +1,6 @@
-//! Names that say that a secret follows.
+//! Names that indicate a secret value.
 
-/// Anywhere in a name, which is in small letters and without `-`, `_` and dots by then.
+/// Matched anywhere in a name, after lower-casing it and removing `-`, `_` and dots.
 const SECRET: [&str; 24] = [
     "password",
     "passwort",
@@ -28,10 +28,10 @@ const SECRET: [&str; 24] = [
     "authkey",
 ];
 
-/// As a word of its own: `DB_PASS` and not `bypass`.
+/// Matched only as a whole word: `DB_PASS`, but not `bypass`.
 const WORDS: [&str; 7] = ["pass", "pwd", "psk", "auth", "authorization", "creds", "pw"];
 
-/// At the end of a name: what follows is about a secret and none itself.
+/// Name suffixes that mean the value describes a secret, but is not one.
 const ABOUT: [&str; 32] = [
     "path",
     "file",
@@ -67,9 +67,9 @@ const ABOUT: [&str; 32] = [
     "hit",
 ];
 
-/// Whether what has this name is probably a secret itself, and not the path of one.
+/// Whether a value with this name is probably a secret itself, rather than the path of one.
 pub fn names_secret(name: &str) -> bool {
-    // A field's path, a flag, a resource with its group: the last part counts.
+    // In a field path, a flag or a resource with its group, only the last part counts.
     let last = name.trim_matches(['.', '-', '_']).rsplit('.').next().unwrap_or_default();
     if name.ends_with(".go") || name.ends_with(".io") {
         return false;

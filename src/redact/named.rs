@@ -1,4 +1,4 @@
-//! Secrets by the name before them: `password: x`, `"token": "x"`, `--token x`, `DB_PASS=x`, and `value: x` below `name: DB_PASS`.
+//! Finds secrets by the name before them: `password: x`, `"token": "x"`, `--token x`, `DB_PASS=x`, and `value: x` below `name: DB_PASS`.
 
 use std::borrow::Cow;
 use std::cell::Cell;
@@ -9,7 +9,7 @@ use aho_corasick::AhoCorasick;
 
 use super::name::names_secret;
 
-/// A name that [`names_secret`] knows has one of these.
+/// Every name that [`names_secret`] accepts contains one of these.
 const HINTS: [&str; 15] = [
     "passw",
     "passp",
@@ -28,13 +28,13 @@ const HINTS: [&str; 15] = [
     "sessid",
 ];
 
-/// No name is longer; a word that is has no name in it.
+/// Longer words are not treated as names.
 const LONGEST_NAME: usize = 128;
 
 static WORDS: LazyLock<Option<AhoCorasick>> =
     LazyLock::new(|| AhoCorasick::builder().ascii_case_insensitive(true).build(HINTS).ok());
 
-/// Adds the values behind such names.
+/// Adds the values that follow such names.
 pub(super) fn find(text: &str, found: &mut Vec<Range<usize>>) {
     let Some(words) = &*WORDS else { return };
     let mut seen = 0;
@@ -49,7 +49,7 @@ pub(super) fn find(text: &str, found: &mut Vec<Range<usize>>) {
             if names_secret(&text[name.clone()]) {
                 let named = SecretName { text: text.as_bytes(), name, line: &line, looked_at: Cell::default() };
                 found.extend(named.value());
-                // What was looked at as a value is not searched for names: many on one line take no more time than one.
+                // Text already scanned as a value is not searched for names, so many names on one line cost no more than one.
                 seen = seen.max(named.looked_at.get());
             }
         }
@@ -63,17 +63,17 @@ fn name_around(text: &[u8], word: Range<usize>) -> Option<Range<usize>> {
     (before + behind < LONGEST_NAME).then(|| word.start - before..word.end + behind)
 }
 
-/// A name that says that a secret follows, and where it stands.
+/// A name that indicates a secret, and its position.
 struct SecretName<'a> {
     text: &'a [u8],
     name: Range<usize>,
-    /// A place, and the end of its line, which is looked for once for each line.
+    /// A position and the end of its line, cached so that each line end is searched for only once.
     line: &'a Cell<(usize, usize)>,
-    /// How far values were looked at.
+    /// The position up to which values were scanned.
     looked_at: Cell<usize>,
 }
 
-/// What parts a name from its value.
+/// The separator between a name and its value.
 #[derive(Clone, Copy, PartialEq)]
 enum Separator {
     Colon,
@@ -121,7 +121,7 @@ impl SecretName<'_> {
         self.value_at(at, between, quoted.is_some())
     }
 
-    /// `name: DB_PASS` and then `value: x`, on the next line or behind a comma.
+    /// Matches `name: DB_PASS` followed by `value: x`, on the next line or after a comma.
     fn value_of_pair(&self, behind: usize) -> Option<Range<usize>> {
         let at = self.skip(behind, b" \t\r\n,");
         let word = self.quote(at).map_or(at, |(_, _, behind)| behind);
@@ -137,7 +137,7 @@ impl SecretName<'_> {
             return self.kept(start..self.closing(start, quote, depth));
         }
         match self.byte(at) {
-            // What is inside has names of its own.
+            // A nested object has its own names.
             Some(b'{') => return None,
             Some(b'[') => return self.kept(at + 1..self.until(at, |byte| byte == b']')),
             _ => {}
@@ -166,7 +166,7 @@ impl SecretName<'_> {
         self.kept(at..end)
     }
 
-    /// The lines below a name that belong to it: a block of YAML, or a value on a line of its own.
+    /// Returns the lines below a name that belong to it: a YAML block, or a value on its own line.
     fn below(&self, line_end: usize, block: bool) -> Option<Range<usize>> {
         let line_start = self.text[..self.name.start].iter().rposition(|byte| *byte == b'\n').map_or(0, |at| at + 1);
         let column = self.text[line_start..].iter().take_while(|byte| matches!(byte, b' ' | b'-')).count();
@@ -178,7 +178,7 @@ impl SecretName<'_> {
             let indent = bytes.iter().take_while(|byte| **byte == b' ').count();
             let empty = indent == bytes.len();
             let has_name = !block && bytes.windows(2).any(|two| two == b": " || two == b":\n") | bytes.ends_with(b":");
-            // The items of a list may stand as far left as its name.
+            // List items may have the same indentation as their key.
             let belongs = indent > column || !block && indent == column && bytes[indent..].starts_with(b"- ");
             if !empty && !belongs || empty && !block || has_name {
                 break;
@@ -189,7 +189,7 @@ impl SecretName<'_> {
         (end > start).then_some(start..end)
     }
 
-    /// What stands before the name on its line, as far as it matters.
+    /// Returns the relevant text before the name on its line.
     fn lead(&self) -> Cow<'_, str> {
         let near = &self.text[self.name.start.saturating_sub(LONGEST_NAME)..self.name.start];
         let line = near.iter().rposition(|byte| *byte == b'\n').map_or(0, |at| at + 1);
@@ -224,7 +224,7 @@ impl SecretName<'_> {
         line.first().is_some_and(is_mark) || line.starts_with(b"!") && line.trim_ascii_end().last().is_some_and(is_mark)
     }
 
-    /// Names that are words of sentences too.
+    /// Whether the name is also a common word in prose.
     fn is_common_word(&self) -> bool {
         let name = self.text[self.name.clone()].to_ascii_lowercase();
         matches!(
@@ -238,7 +238,7 @@ impl SecretName<'_> {
         [&b"basic"[..], b"bearer", b"digest", b"token", b"negotiate", b"aws4-hmac-sha256"].contains(&word.as_slice())
     }
 
-    /// A value that can be a secret.
+    /// Returns the range if its value can be a secret.
     fn kept(&self, value: Range<usize>) -> Option<Range<usize>> {
         self.looked_at.set(value.end);
         let text = String::from_utf8_lossy(self.text.get(value.clone())?);
@@ -255,7 +255,7 @@ impl SecretName<'_> {
         (!harmless).then_some(value)
     }
 
-    /// The quote in which the name and its value stand, and how often it is escaped.
+    /// Returns the quote that encloses the name and its value, and its escape depth.
     fn opened_before(&self) -> Option<(u8, usize)> {
         let at = self.name.start.checked_sub(1)?;
         let quote = self.text[at];
@@ -263,7 +263,7 @@ impl SecretName<'_> {
         matches!(quote, b'"' | b'\'' | b'`').then_some((quote, depth))
     }
 
-    /// A quote at this place: which, how often it is escaped, and where what follows begins.
+    /// Parses a quote at this position: its character, its escape depth, and the position after it.
     fn quote(&self, at: usize) -> Option<(u8, usize, usize)> {
         let rest = self.text.get(at..)?;
         let depth = rest.iter().take_while(|byte| **byte == b'\\').count();
@@ -271,7 +271,7 @@ impl SecretName<'_> {
         matches!(quote, b'"' | b'\'' | b'`').then_some((quote, depth, at + depth + 1))
     }
 
-    /// Where the quote is closed that is escaped so often; the end of the line where it is not.
+    /// Returns the position of the closing quote with this escape depth, or the end of the line if there is none.
     fn closing(&self, from: usize, quote: u8, depth: usize) -> usize {
         let mut backslashes = 0;
         for at in from..self.line_end(from) {

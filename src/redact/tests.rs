@@ -1,11 +1,11 @@
-//! Spellings of secrets that must not come through, and texts that must.
+//! Forms of secrets that must be redacted, and texts that must not be.
 
 use super::*;
 
-/// A password that no rule knows by its form.
+/// A password that no format rule matches.
 const PASSWORD: &str = "Tr0mbone.kelp";
 
-/// Where `§` stands, a password is written.
+/// `§` is replaced with a password.
 const NAMED: &[&str] = &[
     // Flags.
     "--password=§",
@@ -93,7 +93,7 @@ const NAMED: &[&str] = &[
     "requirepass §",
     "machine harbor login admin password §",
     "stats auth admin:§",
-    // JSON, as it is and inside logs.
+    // JSON, plain and inside logs.
     r#"{"password":"§"}"#,
     r#"{"password": "§", "user": "x"}"#,
     r#"{"password":"a\"§"}"#,
@@ -125,13 +125,13 @@ const NAMED: &[&str] = &[
     "redis://:§@redis:6379",
 ];
 
-/// Letters and digits without a pattern: literal tokens in a repository alarm whoever scans it.
+/// Generates patternless letters and digits, because literal tokens in a repository trigger secret scanners.
 fn noise(count: usize) -> String {
     const LETTERS: &[u8] = b"q7Zr2Kx9Vb4Nf8Jt3Wm6Hc1Ps5Gd0LyXaQeRiTuYoUpBnMkDjFhCgSvEwAlIzO";
     (0..count).map(|at| char::from(LETTERS[(at * 11 + at / 62) % LETTERS.len()])).collect()
 }
 
-/// Tokens, hashes and keys that are known by their form alone, and what of them must not come through.
+/// Tokens, hashes and keys that are recognized by format alone, each with the part that must be redacted.
 fn by_form() -> Vec<(String, String)> {
     let hex: String = noise(400).bytes().map(|byte| char::from(b"0123456789abcdef"[usize::from(byte % 16)])).collect();
     let (small, capital) = (noise(200).to_lowercase(), noise(200).to_uppercase());
@@ -263,7 +263,7 @@ proptest::proptest! {
     }
 }
 
-/// A host may print what it likes: a secret is found behind a quarter of a megabyte of names and marks.
+/// A host may print anything: a secret is still found after a quarter of a megabyte of names and punctuation.
 #[test]
 fn a_flood_of_names_hides_no_secret() {
     for piece in [

@@ -1,5 +1,5 @@
-//! Passes alerts of Alertmanager on to robots of messengers: it signs what they want signed, and reads their answers. They refuse with
-//! HTTP 200, which Alertmanager would take for delivered.
+//! Relays Alertmanager alerts to chat bots: signs requests if required, and parses the responses. Bots reject messages with HTTP 200, which
+//! Alertmanager would count as delivered.
 
 mod notification;
 mod outbox;
@@ -13,16 +13,16 @@ use crate::cluster::{Language, ReceiverKind};
 
 pub use serve::serve;
 
-/// What the relay is told, as `kk` writes it into a Secret.
+/// The relay's configuration, which `kk` writes into a Secret.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct RelayConfig {
-    /// Makes the text of a message: `templates/alerts.md`, or what the site has in its place.
+    /// The message template: `templates/alerts.md`, or the site's override.
     pub template: String,
     pub robots: Vec<ChatRobot>,
 }
 
-/// A robot in a group of a messenger.
+/// A bot in a chat group.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ChatRobot {
@@ -30,16 +30,16 @@ pub struct ChatRobot {
     pub name: String,
     #[serde(rename = "type")]
     pub kind: ReceiverKind,
-    /// With its token.
+    /// Includes the bot's token.
     pub url: SecretString,
-    /// Signs messages; empty where the robot wants none signed.
+    /// The signing secret; empty if the bot needs no signature.
     #[serde(default)]
     pub secret: SecretString,
     #[serde(default)]
     pub language: Language,
 }
 
-/// Why an alert did not come to its robot. None of them has the address in it, which has a token.
+/// Why an alert was not delivered to its bot. No variant includes the URL, which contains a token.
 #[derive(Clone, Debug, thiserror::Error)]
 pub enum AlertError {
     #[error("there is no receiver {0:?}")]

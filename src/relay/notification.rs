@@ -1,4 +1,4 @@
-//! What Alertmanager sends, and the text that people read of it.
+//! Alertmanager's notifications, and their rendering as messages.
 
 use std::collections::BTreeMap;
 
@@ -8,7 +8,7 @@ use serde::Deserialize;
 use super::AlertError;
 use crate::cluster::Language;
 
-/// A notification (Prometheus, "Alerting configuration", `webhook_config`), as far as it is used.
+/// The used fields of a notification (Prometheus, "Alerting configuration", `webhook_config`).
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Notification {
@@ -27,7 +27,7 @@ pub struct Alert {
     pub annotations: BTreeMap<String, String>,
 }
 
-/// Whether it still holds.
+/// Whether an alert is still firing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum AlertStatus {
@@ -44,7 +44,7 @@ pub struct Message {
 }
 
 impl Notification {
-    /// Reads the body of a request. # Errors: It is none, or tells of nothing.
+    /// Parses a request body. Fails if it is not a notification, or has no alerts.
     pub fn read(body: &[u8]) -> Result<Self, AlertError> {
         let read: Self = serde_json::from_slice(body).map_err(|error| AlertError::Notification(error.to_string()))?;
         if read.alerts.is_empty() {
@@ -53,7 +53,7 @@ impl Notification {
         Ok(read)
     }
 
-    /// The message about it.
+    /// Renders the notification as a message.
     pub fn message(&self, template: &str, language: Language) -> Result<Message, AlertError> {
         let alerts: Vec<_> = self.alerts.iter().map(|alert| alert.told(language)).collect();
         let mut environment = Environment::new();
@@ -81,7 +81,7 @@ impl Alert {
         }
     }
 
-    /// An annotation in the language of the robot; in English where there is none in it, and the name where there is none at all.
+    /// Returns an annotation in the bot's language. Falls back to English, then to the alert's name.
     fn text(&self, annotation: &str, language: Language) -> String {
         let own = (language == Language::Chinese).then(|| self.annotations.get(&format!("{annotation}_zh"))).flatten();
         let found = own.or_else(|| self.annotations.get(annotation)).cloned();

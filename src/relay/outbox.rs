@@ -1,5 +1,5 @@
-//! Messages on their way to one robot. DingTalk and WeCom take 20 a minute and then none for ten minutes, Feishu five a second. In a large
-//! outage Alertmanager sends more than that at once, so what has to wait goes on as one message.
+//! The message queue of one bot. DingTalk and WeCom accept 20 messages a minute and then block for ten minutes; Feishu accepts five a
+//! second. In a large outage Alertmanager sends more than that, so queued messages are merged into one.
 
 use std::collections::VecDeque;
 use std::sync::{Mutex, PoisonError};
@@ -11,16 +11,16 @@ use tokio::time::Instant;
 use super::AlertError;
 use super::notification::Message;
 
-/// So many messages a minute; repeated ones count too.
+/// Maximum messages per minute, including retries.
 const MOST: usize = 15;
 const MINUTE: Duration = Duration::from_secs(60);
-/// Between two of them.
+/// Minimum interval between two messages.
 const GAP: Duration = Duration::from_millis(250);
 
 #[derive(Default)]
 pub(super) struct Outbox {
     waiting: Mutex<Vec<WaitingMessage>>,
-    /// When the last messages were sent. Who holds it sends for all that wait.
+    /// The times of the last messages. The holder of this lock sends for all waiting callers.
     sent: tokio::sync::Mutex<VecDeque<Instant>>,
 }
 
@@ -30,7 +30,7 @@ struct WaitingMessage {
 }
 
 impl Outbox {
-    /// Sends a message, alone or with others. `most`: how many bytes of text the robot takes.
+    /// Sends a message, possibly merged with others. `most` is the bot's text limit in bytes.
     pub async fn send<F: Future<Output = Result<(), AlertError>>>(
         &self,
         message: Message,
@@ -41,7 +41,7 @@ impl Outbox {
         self.waiting().push(WaitingMessage { message, tell });
         let mut sent = self.sent.lock().await;
         loop {
-            // Another may have sent it meanwhile, or given up halfway.
+            // Another caller may have sent the message meanwhile, or been cancelled halfway.
             match told.try_recv() {
                 Ok(result) => return result,
                 Err(oneshot::error::TryRecvError::Closed) => {
@@ -54,19 +54,19 @@ impl Outbox {
             sent.push_back(Instant::now());
             let result = send(message).await;
             for tell in tellers {
-                // One whose client is gone is told nothing.
+                // The client may have disconnected.
                 let _ = tell.send(result.clone());
             }
         }
     }
 
     fn waiting(&self) -> std::sync::MutexGuard<'_, Vec<WaitingMessage>> {
-        // The list is whole between any two statements.
+        // The list is consistent between any two statements, so poisoning is harmless.
         self.waiting.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-/// Until another message may be sent.
+/// Waits until another message may be sent.
 async fn pause(sent: &mut VecDeque<Instant>) {
     while sent.len() >= MOST
         && let Some(first) = sent.pop_front()
@@ -78,7 +78,7 @@ async fn pause(sent: &mut VecDeque<Instant>) {
     }
 }
 
-/// The first of those that wait, with as many of the next as fit.
+/// Merges the first waiting message with as many of the following ones as fit.
 fn joined(waiting: &mut Vec<WaitingMessage>, most: usize) -> (Message, Vec<oneshot::Sender<Result<(), AlertError>>>) {
     let mut length = 0;
     let fits = waiting.iter().take_while(|one| {
@@ -93,7 +93,7 @@ fn joined(waiting: &mut Vec<WaitingMessage>, most: usize) -> (Message, Vec<onesh
     (Message { title: title + &more, text: texts.join(PARTED) }, tellers)
 }
 
-/// Between the texts of two messages.
+/// The separator between merged messages.
 const PARTED: &str = "\n\n";
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! What each messenger wants of a request to its robots, and what its answers mean.
+//! The request and response formats of each chat service's bots.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
@@ -11,25 +11,25 @@ use super::notification::Message;
 use super::{AlertError, ChatRobot};
 use crate::cluster::ReceiverKind;
 
-/// Bytes of a text that a robot of WeCom takes ("Group robot configuration", Markdown).
+/// The text limit of a WeCom bot, in bytes ("Group robot configuration", Markdown).
 const WECOM: usize = 4096;
-/// DingTalk and Feishu take about 20 KB for a whole request.
+/// DingTalk and Feishu accept about 20 KB for a whole request.
 const OTHERS: usize = 16_000;
 
-/// A request that a robot understands.
+/// A request to a bot.
 #[derive(Debug, PartialEq)]
 pub struct RobotRequest {
-    /// Has a token in it.
+    /// Contains a token.
     pub url: Url,
     pub body: Value,
 }
 
-/// How many bytes of text a robot takes in one message.
+/// Returns a bot's text limit per message, in bytes.
 pub fn most(kind: ReceiverKind) -> usize {
     if kind == ReceiverKind::WeCom { WECOM } else { OTHERS }
 }
 
-/// The message for a robot, signed now: `milliseconds` since 1970.
+/// Builds the request for a bot, signed with the time `milliseconds` since 1970.
 pub fn request(robot: &ChatRobot, message: &Message, milliseconds: u64) -> Result<RobotRequest, AlertError> {
     let mut url: Url = robot
         .url
@@ -41,7 +41,7 @@ pub fn request(robot: &ChatRobot, message: &Message, milliseconds: u64) -> Resul
     let body = match robot.kind {
         ReceiverKind::DingTalk => {
             if !secret.is_empty() {
-                // "Custom robots: security settings": the secret is the key, and a part of what is signed.
+                // "Custom robots: security settings": the secret is both the key and part of the signed text.
                 let sign = signature(secret, &format!("{milliseconds}\n{secret}"));
                 url.query_pairs_mut().append_pair("timestamp", &milliseconds.to_string()).append_pair("sign", &sign);
             }
@@ -52,7 +52,7 @@ pub fn request(robot: &ChatRobot, message: &Message, milliseconds: u64) -> Resul
             let elements = json!([{ "tag": "markdown", "content": cut(text, OTHERS) }]);
             let mut body = json!({ "msg_type": "interactive", "card": { "elements": elements } });
             if !secret.is_empty() {
-                // "Custom bot usage guide": what others sign is the key here, and nothing is signed with it.
+                // "Custom bot usage guide": here the timestamp and secret form the key, and the signed text is empty.
                 let seconds = (milliseconds / 1000).to_string();
                 body["sign"] = signature(&format!("{seconds}\n{secret}"), "").into();
                 body["timestamp"] = seconds.into();
@@ -71,7 +71,7 @@ fn signature(key: &str, text: &str) -> String {
     BASE64.encode(hmac::sign(&key, text.as_bytes()))
 }
 
-/// The text, or as much of it as fits.
+/// Truncates the text to fit.
 fn cut(text: &str, most: usize) -> String {
     if text.len() <= most {
         return text.to_owned();
@@ -83,7 +83,7 @@ fn cut(text: &str, most: usize) -> String {
     format!("{}\n…", text.get(..end).unwrap_or_default())
 }
 
-/// Whether the robot took the message. Robots say so in the body, whatever the status is.
+/// Checks that the bot accepted the message. Bots report that in the body, regardless of the HTTP status.
 pub fn read_answer(status: u16, body: &[u8]) -> Result<(), AlertError> {
     let answer: Value = serde_json::from_slice(body).unwrap_or_default();
     // `errcode` and `errmsg` of DingTalk and WeCom, `code` and `msg` of Feishu, which private installations call `StatusCode`.

@@ -1,4 +1,4 @@
-//! The server that Alertmanager posts to. What it does not answer with 200 comes again.
+//! The server that Alertmanager posts to. Alertmanager resends what is not answered with 200.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -16,22 +16,22 @@ use super::{AlertError, ChatRobot, RelayConfig, robot};
 use crate::event::{Event, Events};
 use crate::http_server::serve_http;
 
-/// Connections at a time. Each Alertmanager has one for every alert that waits for its turn.
+/// Maximum concurrent connections. Each Alertmanager keeps one open for every queued alert.
 const CONNECTIONS: usize = 256;
-/// The longest notification that is read, in bytes.
+/// Maximum size of a notification, in bytes.
 const LONGEST: usize = 4 << 20;
-/// The longest answer of a robot that is read.
+/// Maximum size of a bot's response that is read.
 const LONGEST_ANSWER: usize = 64 << 10;
 
 struct AlertRelay {
     config: RelayConfig,
     client: reqwest::Client,
     events: Events,
-    /// By the names of robots.
+    /// By bot name.
     outboxes: HashMap<String, Outbox>,
 }
 
-/// Serves until the process ends. `client` is how robots are reached.
+/// Serves until the process ends. `client` sends the requests to the bots.
 pub async fn serve(listener: TcpListener, config: RelayConfig, client: reqwest::Client, events: Events) {
     let outboxes = config.robots.iter().map(|robot| (robot.name.clone(), Outbox::default())).collect();
     let relay = Arc::new(AlertRelay { config, client, events, outboxes });
@@ -55,7 +55,7 @@ impl AlertRelay {
             Ok(()) => response(StatusCode::OK, "passed on"),
             Err(error) => {
                 self.events.emit(Event::Warning { message: format!("{name}: {error}") });
-                // After the others Alertmanager tries again.
+                // Alertmanager retries after the other statuses.
                 let status = match error {
                     AlertError::Unknown(_) => StatusCode::NOT_FOUND,
                     AlertError::Notification(_) => StatusCode::BAD_REQUEST,
@@ -79,9 +79,9 @@ impl AlertRelay {
     }
 
     async fn send(&self, to: &ChatRobot, message: Message) -> Result<(), AlertError> {
-        // It is signed when its turn comes: signatures are good for a short time.
+        // Sign just before sending, because signatures expire quickly.
         let request = robot::request(to, &message, now())?;
-        // The address has a token in it.
+        // The URL contains a token.
         let unreachable = |error: reqwest::Error| {
             AlertError::Unreachable(format!("{}: {}", to.name, crate::printable::chain(&error.without_url())))
         };

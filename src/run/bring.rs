@@ -1,4 +1,4 @@
-//! Bringing to a host the bytes that it lacks: from the operator, or from a host that has them.
+//! Transfers missing files to a host, from the operator's machine or from a peer.
 
 use std::sync::Arc;
 
@@ -11,20 +11,20 @@ use crate::host::part::script::{PartVerdict, RecordPaths, staging_script};
 use crate::host::part::{BundleFile, Part};
 use crate::host::{Machine, Script, Step};
 
-/// Where a run's bytes come from besides the operator, and where they are counted.
+/// A run's peer sources, and its progress counter.
 #[derive(Clone, Copy)]
 pub(super) struct PeerSources<'a> {
     pub progress: &'a Arc<RunProgress>,
     pub peers: Option<&'a Peers>,
-    /// Where records are on the host, and which hosts the run does without.
+    /// The paths of the records on the host, and the hosts that the run skips.
     pub places: &'a RecordPaths,
 }
 
-/// How long the check of the disk's room may take.
+/// Timeout for the disk space check.
 const STAGING_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(120);
 
 impl Executor {
-    /// Brings what the host lacks, each distinct entry once. `counted` are the bytes that the run's total has for it.
+    /// Transfers the files that the host lacks, each distinct entry once. `counted` is their share of the run's total bytes.
     pub(super) async fn bring(
         &self,
         machine: &dyn Machine,
@@ -72,7 +72,7 @@ impl Executor {
         Ok(())
     }
 
-    /// The operator's own upload.
+    /// Uploads from the operator's machine.
     async fn upload(
         &self,
         machine: &dyn Machine,
@@ -80,7 +80,7 @@ impl Executor {
         source: &BundleFile,
         progress: &Arc<RunProgress>,
     ) -> Result<(), StepTrouble> {
-        // Fails only when the semaphore is closed, which nobody does.
+        // Fails only if the semaphore is closed, which never happens.
         let _permit = self.uploads.acquire().await;
         let reader = self.store.open(&source.path).map_err(|error| {
             let reason = format!("cannot read {} from the bundle", source.path);
@@ -93,12 +93,12 @@ impl Executor {
     }
 }
 
-/// Bytes that a host needs for a step if it has nothing.
+/// Returns the bytes that a step transfers to a host that has none of its files.
 pub(super) fn most(step: &Step) -> u64 {
     size(&distinct(step.parts.iter().filter_map(Part::source)))
 }
 
-/// The distinct entries that have to come.
+/// Returns the distinct entries that must be transferred.
 fn lacking<'a>(step: &'a Step, verdicts: &[PartVerdict]) -> Vec<&'a BundleFile> {
     let lacks = |(_, verdict): &(&Part, &PartVerdict)| matches!(verdict, PartVerdict::Differs { upload: true });
     distinct(step.parts.iter().zip(verdicts).filter(lacks).filter_map(|(part, _)| part.source()))

@@ -1,6 +1,6 @@
-//! Whether journals are as they were written. Each line names the digest of the line before, and the first line of a run that of the
-//! last line of the run before, so that nothing can be changed, left out or put in without changing all that follows. The digest of the
-//! last line, the head, stands in receipts and reports, which leave the site.
+//! The hash chain that makes journals tamper-evident. Each line has the digest of the previous line, and a run's first line has that of the
+//! previous run's last line. So no line can be changed, removed or inserted without changing all that follow. The digest of the last line,
+//! the head, is included in receipts and reports, which leave the site.
 
 use std::collections::BTreeSet;
 use std::io::{self, Read, Seek, SeekFrom};
@@ -12,10 +12,10 @@ use crate::digest::Digest;
 use crate::disk::{self, DocumentKind};
 use crate::trust::receipt::JournalHead;
 
-/// The end of a file is looked at in pieces of this size.
+/// Chunk size for reading a file backwards.
 const PIECE: u64 = 64 << 10;
 
-/// What was found in the journals of a site.
+/// The result of verifying a site's journals.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct VerifiedJournals {
@@ -24,33 +24,33 @@ pub struct VerifiedJournals {
     /// Digest of the last line.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub head: Option<Digest>,
-    /// Runs of a `kk` that wrote no digests: nobody can say whether they were changed.
+    /// Runs of a `kk` that wrote no digests, which therefore cannot be verified.
     pub without_digests: Vec<u32>,
     pub faults: Vec<ChainFault>,
-    /// Every place at which a receipt may have been given.
+    /// Every head that a receipt may have recorded.
     #[serde(skip)]
     heads: BTreeSet<[u8; 32]>,
 }
 
-/// A place at which the journals are not as they were written.
+/// A position at which the hash chain is broken.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ChainFault {
     pub run: u32,
-    /// From 1.
+    /// Starts at 1.
     pub line: usize,
     pub problem: ChainProblem,
 }
 
-/// What is wrong there.
+/// How the chain is broken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum ChainProblem {
-    /// The line before is another one than was written.
+    /// The previous line was modified.
     LineBefore,
-    /// The run before is missing, was changed, or has lost its end.
+    /// The previous run is missing, modified or truncated.
     RunBefore,
-    /// It has no digest, though earlier lines have.
+    /// The line has no digest, although earlier lines do.
     NoDigest,
 }
 
@@ -60,13 +60,13 @@ struct ChainLine {
 }
 
 impl VerifiedJournals {
-    /// Whether the journals ended so at some time: what a receipt says that was given then.
+    /// Whether this was the head of the journals at some time, as a receipt from that time claims.
     pub fn had(&self, head: &JournalHead) -> bool {
         self.heads.iter().any(|digest| JournalHead::of(&Digest::from_bytes(*digest)) == *head)
     }
 }
 
-/// The journals in a directory with their numbers, the first run first. None where there is no directory.
+/// Returns the journals in a directory with their numbers, oldest first. Empty if the directory does not exist.
 pub(super) fn journals(folder: &Path) -> io::Result<Vec<(u32, PathBuf)>> {
     let entries = match std::fs::read_dir(folder) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
@@ -83,7 +83,7 @@ pub(super) fn journals(folder: &Path) -> io::Result<Vec<(u32, PathBuf)>> {
     Ok(found)
 }
 
-/// The digest of the last line of all journals in a directory; `None` where nothing was written yet.
+/// Returns the digest of the last line of all journals in a directory; `None` if nothing was written yet.
 pub fn head(folder: &Path) -> io::Result<Option<Digest>> {
     for (_, path) in journals(folder)?.into_iter().rev() {
         if let Some(line) = last_line(&path)? {
@@ -93,12 +93,12 @@ pub fn head(folder: &Path) -> io::Result<Option<Digest>> {
     Ok(None)
 }
 
-/// What the very first line names in the place of a digest.
+/// Returns the `previous` digest of the very first line.
 pub(super) fn beginning() -> Digest {
     Digest::of(b"")
 }
 
-/// A line with the digest of the one before.
+/// Adds the previous line's digest to a line.
 pub(super) fn linked(line: &str, previous: &Digest) -> String {
     // A record is an object that is never empty.
     format!("{{\"previous\":\"{previous}\",{}", line.strip_prefix('{').unwrap_or(line))
@@ -125,7 +125,7 @@ pub fn verify(folder: &Path) -> io::Result<VerifiedJournals> {
             let problem = match named {
                 Some(named) if named == expected => None,
                 Some(_) => Some(before),
-                // Half a line is what a killed kk leaves at the end.
+                // A killed kk leaves a partial line at the end.
                 None if linked && !is_cut_off(line) => Some(ChainProblem::NoDigest),
                 None => None,
             };
@@ -146,7 +146,7 @@ fn is_cut_off(line: &[u8]) -> bool {
     !line.ends_with(b"}")
 }
 
-/// The last line of a file, which may be long; `None` where it has none.
+/// Returns the last line of a file, which may be long; `None` if there is none.
 fn last_line(path: &Path) -> io::Result<Option<Vec<u8>>> {
     let mut file = disk::open(path)?;
     let length = file.metadata()?.len();
@@ -175,7 +175,7 @@ mod tests {
 
     const OLD: &str = "{\"time\":\"2026-11-25T20:00:00Z\",\"record\":\"run-started\",\"command\":\"create cluster\",\"kk\":\"0.1.0\"}\n";
 
-    /// Journals of so many lines each; those of an earlier `kk` have no digests.
+    /// Writes journals with these numbers of lines. Those of an earlier `kk` have no digests.
     fn written(runs: &[(usize, bool)]) -> tempfile::TempDir {
         let folder = tempfile::tempdir().unwrap();
         for (run, (lines, linked_lines)) in runs.iter().enumerate() {

@@ -41,7 +41,6 @@ pub enum Command {
 }
 
 impl Command {
-    /// All of them.
     pub const ALL: [Self; 33] = [
         Self::AddNodes,
         Self::AddonApply,
@@ -78,7 +77,7 @@ impl Command {
         Self::Upgrade,
     ];
 
-    /// As it is typed, and as it is written into files of the site and of its hosts.
+    /// Returns the command as typed, which is also how site and host files record it.
     pub fn as_str(self) -> &'static str {
         match self {
             Self::AddNodes => "add nodes",
@@ -117,15 +116,14 @@ impl Command {
         }
     }
 
-    /// Whether it may run while the site's CAs are rotated: it gives hosts nothing that the CAs signed, or is the rotation
-    /// itself.
+    /// Whether the command may run during a CA rotation: it gives hosts nothing signed by the CAs, or is the rotation itself.
     pub fn runs_during_rotation(self) -> bool {
         match self {
             Self::CertsRotateCa
             | Self::AppBackup
             | Self::EtcdBackup
             | Self::RegistryBackup
-            // What a host that is gone permanently needs, so that the rotation can go on.
+            // Needed to deal with a permanently lost host, so that the rotation can continue.
             | Self::EtcdRestore
             | Self::DeleteNode
             | Self::DeleteCluster
@@ -163,7 +161,7 @@ impl Command {
         matches!(self, Self::AppDeploy | Self::AppRemove | Self::AppRestore | Self::AppSet)
     }
 
-    /// The command with what it is about: a host, a release.
+    /// Adds the command's subject, such as a host or a release.
     pub fn about(self, what: impl Into<String>) -> Invocation {
         Invocation { command: self, about: what.into() }
     }
@@ -175,7 +173,7 @@ impl fmt::Display for Command {
     }
 }
 
-/// A command with what it is about, such as "delete node node4".
+/// A command with its subject, such as "delete node node4".
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Invocation {
     command: Command,
@@ -183,7 +181,7 @@ pub struct Invocation {
 }
 
 impl Invocation {
-    /// Adds who has signed the plan.
+    /// Adds the key that signed the plan.
     pub fn approved_by(self, key: &impl fmt::Display) -> Self {
         Self { about: format!("{}, approved by {key}", self.about), ..self }
     }

@@ -9,20 +9,20 @@ use crate::host::MachineError;
 /// Why a run did not finish.
 #[derive(Debug, thiserror::Error)]
 pub enum RunError {
-    /// Steps failed. What ran beside them was finished, nothing new was begun.
+    /// Steps failed. Steps already running were finished, and no new ones started.
     #[error("{}", summarise(failures, *unfinished))]
     Failed {
         failures: Vec<StepFailure>,
-        /// Tasks that were not begun or not finished.
+        /// Tasks that did not start or did not finish.
         unfinished: usize,
     },
-    /// Somebody asked for a stop.
+    /// The user requested a stop.
     #[error("stopped with {unfinished} steps left")]
     Interrupted { unfinished: usize },
     /// The plan itself cannot be run; a bug of the planner.
     #[error("the plan cannot be run: {message}")]
     Plan { message: String },
-    /// The journal cannot be written, so nothing is done that it would not tell of.
+    /// The journal cannot be written, so the run stops rather than do unrecorded work.
     #[error("cannot write the journal {}", path.display())]
     Journal {
         path: PathBuf,
@@ -40,16 +40,16 @@ pub struct StepFailure {
     pub step: String,
     /// The step's title.
     pub title: String,
-    /// The part that could not be made to hold, as a plan describes it.
+    /// The part that failed, as a plan describes it.
     pub part: Option<String>,
-    /// Exit status of what failed.
+    /// Exit status of the failed command.
     pub status: Option<i32>,
-    /// Why, in a sentence, where there is no source that says it.
+    /// The reason in one sentence, if no `source` gives it.
     pub reason: String,
-    /// The end of what it printed, without secrets.
+    /// The end of the command's output, with secrets redacted.
     pub output: String,
     pub source: Option<Box<dyn std::error::Error + Send + Sync>>,
-    /// What a person can do.
+    /// What to do next.
     pub hints: Vec<String>,
 }
 
@@ -86,7 +86,7 @@ impl RunError {
 }
 
 impl StepFailure {
-    /// A failure of a step with nothing known yet but the reason.
+    /// Creates a step failure with only a reason.
     pub(super) fn new(host: Option<&str>, step: &str, title: &str, reason: impl Into<String>) -> Self {
         Self {
             host: host.map(str::to_owned),

@@ -1,4 +1,4 @@
-//! The executor: starts what may start, waits for what runs, and stops in good order.
+//! The executor: starts tasks when they are ready, waits for them, and stops gracefully.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -25,14 +25,14 @@ use crate::quantity;
 
 /// How the work on a plan ended.
 struct WorkEnd {
-    /// Tasks that are not done, the failed ones among them.
+    /// Tasks that are not done, including the failed ones.
     unfinished: usize,
     failures: Vec<StepFailure>,
     journal_error: Option<RunError>,
 }
 
 impl Executor {
-    /// Makes the whole plan hold. After a failure or a wish to stop nothing new begins, and what runs is finished.
+    /// Executes the whole plan. After a failure or a stop request, running work finishes and nothing new starts.
     pub async fn execute(&self, plan: &Plan) -> Result<RunSummary, RunError> {
         let begin = Instant::now();
         let _heeded = self.stop.heed();
@@ -84,7 +84,7 @@ impl Executor {
         }
     }
 
-    /// Begins each task when it may begin, until nothing runs any more.
+    /// Starts each task once it is ready, until none is running.
     async fn work(&self, plan: &Plan, mut schedule: Schedule, shared: &RunState) -> WorkEnd {
         let mut unfinished: usize = plan.stages.iter().map(|stage| stage.tasks.len()).sum();
         let mut failures = Vec::new();
@@ -131,7 +131,7 @@ impl Executor {
         WorkEnd { unfinished, failures, journal_error }
     }
 
-    /// Bytes that the plan moves if nothing is in its place.
+    /// Returns the bytes that the plan transfers if no file is in place yet.
     fn most_bytes(&self, plan: &Plan) -> u64 {
         let tasks = plan.stages.iter().flat_map(|stage| &stage.tasks);
         let bytes = tasks.map(|task| match task {
@@ -160,7 +160,7 @@ impl Executor {
             Task::Operator(work) => self.operate(&stage.name, work, shared).await,
             Task::Host { host, steps } => {
                 let Some(machine) = self.machines.get(host) else { return TaskEnd::Halted };
-                // Fails only when the semaphore is closed, which nobody does.
+                // Fails only if the semaphore is closed, which never happens.
                 let _permit = match stage.order {
                     Order::Together => None,
                     Order::Parallel | Order::OneByOne => self.hosts.acquire().await.ok(),
@@ -169,7 +169,7 @@ impl Executor {
                     if shared.halt.load(Ordering::Relaxed) {
                         return TaskEnd::Halted;
                     }
-                    // What another host does for one that is left out is not done either, and the rest of its work is.
+                    // Also skip the steps that another host runs on behalf of a skipped host. Its other steps still run.
                     let about = step.about.as_deref().unwrap_or(host);
                     if shared.left_out.holds(about) {
                         shared.progress.settle(bring::most(step), 0);
@@ -195,7 +195,7 @@ impl Executor {
         reporter.end(host, about, &step.id, step.parts.len(), held).await
     }
 
-    /// Tells how a step came out that begins now.
+    /// Returns the outcome reporter for a step that starts now.
     fn reporter<'a>(&'a self, shared: &'a RunState) -> OutcomeReporter<'a> {
         OutcomeReporter { shared, journal: &self.journal, events: &self.events, begin: Instant::now() }
     }

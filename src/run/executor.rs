@@ -1,4 +1,4 @@
-//! What a run works with: hosts, the bundle's bytes, the journal, and its limits.
+//! The resources of a run: hosts, bundle content, the journal, and limits.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -11,12 +11,11 @@ use crate::event::Events;
 use crate::host::Machine;
 use crate::host::part::script::RecordPaths;
 
-/// How much is done at once.
 #[derive(Clone, Copy, Debug)]
 pub struct ConcurrencyLimits {
-    /// Hosts that are worked on.
+    /// Maximum number of hosts worked on in parallel.
     pub hosts: usize,
-    /// Uploads over all hosts.
+    /// Maximum number of parallel uploads across all hosts.
     pub uploads: usize,
 }
 
@@ -26,7 +25,7 @@ impl Default for ConcurrencyLimits {
     }
 }
 
-/// Everything that a plan needs to become true.
+/// Everything needed to execute a plan.
 pub struct Executor {
     pub(super) machines: BTreeMap<String, Arc<dyn Machine>>,
     pub(super) store: Arc<dyn ContentSource>,
@@ -42,7 +41,7 @@ pub struct Executor {
 }
 
 impl Executor {
-    /// An executor for these hosts, with bytes from this bundle.
+    /// Creates an executor for these hosts, with files from this bundle.
     pub fn new(
         machines: BTreeMap<String, Arc<dyn Machine>>,
         store: Arc<dyn ContentSource>,
@@ -66,39 +65,39 @@ impl Executor {
         }
     }
 
-    /// With other limits than the default ones; at least one of each.
+    /// Overrides the default limits. Each is at least one.
     pub fn limits(mut self, limits: ConcurrencyLimits) -> Self {
         self.hosts = Semaphore::new(limits.hosts.clamp(1, Semaphore::MAX_PERMITS));
         self.uploads = Semaphore::new(limits.uploads.clamp(1, Semaphore::MAX_PERMITS));
         self
     }
 
-    /// Heeding this wish to stop.
+    /// Sets the signal that stops the run.
     pub fn stop(mut self, stop: StopSignal) -> Self {
         self.stop = stop;
         self
     }
 
-    /// With records in other places of the hosts.
+    /// Overrides the paths of the records on the hosts.
     pub fn places(mut self, places: RecordPaths) -> Self {
         self.places = places;
         self
     }
 
-    /// Changing no host whose lease is not the run's any more.
+    /// Refuses to change a host whose lease no longer belongs to this run.
     pub fn held_by(mut self, leases: &Leases) -> Self {
         leases.id().clone_into(&mut self.places.lease);
         self
     }
 
-    /// With hosts that give each other what several of them want; `program` is `kk`, which they do it by. What the store holds
-    /// goes from host to host in the clear then.
+    /// Enables peer-to-peer transfer of files that several hosts need. `program` is the `kk` binary that hosts run for it. The store's
+    /// content then travels between hosts unencrypted.
     pub fn peers(mut self, program: PathBuf) -> Self {
         self.program = Some(program);
         self
     }
 
-    /// Doing without these hosts where they fail.
+    /// Skips these hosts if they fail.
     pub fn skipping(mut self, skip_policy: SkipPolicy) -> Self {
         self.skip_policy = skip_policy;
         self

@@ -1,5 +1,4 @@
-//! What runs did, read from their journals. Whatever a journal holds is read as far as it goes: a run that was killed has
-//! no end, and perhaps half a last line.
+//! Past runs, read from their journals. Tolerates incomplete journals: a killed run has no end record, and may have a partial last line.
 
 use std::collections::BTreeMap;
 use std::io::{self, Read};
@@ -17,7 +16,7 @@ use crate::disk::{self, DocumentKind};
 pub struct PastRun {
     /// The name of its journal.
     pub number: u32,
-    /// When it began; RFC 3339, in UTC. Empty where the journal does not say.
+    /// The start time, as RFC 3339 in UTC. Empty if the journal has none.
     pub started: String,
     /// "create cluster".
     pub command: String,
@@ -27,11 +26,11 @@ pub struct PastRun {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub bundle: Option<String>,
     pub outcome: RunEnd,
-    /// Parts that had to be made to hold.
+    /// Parts that were changed.
     pub changed: usize,
-    /// Parts that held already.
+    /// Parts that were already satisfied.
     pub held: usize,
-    /// How long it took; `None` where it has no end.
+    /// The duration; `None` if the run has no end record.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub seconds: Option<f64>,
     /// Steps by host, in the order in which they ended.
@@ -44,9 +43,9 @@ pub struct PastRun {
 pub enum RunEnd {
     Done,
     Failed,
-    /// Somebody asked for a stop.
+    /// The user requested a stop.
     Interrupted,
-    /// The journal has no last line: kk was killed, or is still at work.
+    /// The journal has no end record: kk was killed, or is still running.
     Unfinished,
 }
 
@@ -61,7 +60,7 @@ pub struct PastStep {
     pub changed: usize,
     pub held: usize,
     pub seconds: f64,
-    /// What it changed, where that is little.
+    /// The changed parts, if there are few.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub parts: Vec<String>,
     /// Why it failed.
@@ -78,18 +77,18 @@ struct HistoryLine {
 }
 
 impl PastRun {
-    /// The step at which it failed first, with its host.
+    /// Returns the first failed step, with its host.
     pub fn failure(&self) -> Option<(&str, &PastStep)> {
         let failed = self.hosts.iter().flat_map(|(host, steps)| steps.iter().map(move |step| (host.as_str(), step)));
         failed.filter(|(_, step)| step.failed.is_some()).min_by(|left, right| left.1.time.cmp(&right.1.time))
     }
 }
 
-/// All runs of the journals in a directory, the first one first. None where there is no directory.
+/// Returns the runs of all journals in a directory, oldest first. Empty if the directory does not exist.
 pub fn list(folder: &Path) -> io::Result<Vec<PastRun>> {
     let mut runs = Vec::new();
     for (number, path) in chain::journals(folder)? {
-        // The beginning of one that is longer still tells which run it was.
+        // Even for an oversized journal, the beginning identifies the run.
         let mut bytes = Vec::new();
         disk::open(&path)?.take(DocumentKind::Journal.limit()).read_to_end(&mut bytes)?;
         runs.push(read(number, &String::from_utf8_lossy(&bytes)));
@@ -97,7 +96,7 @@ pub fn list(folder: &Path) -> io::Result<Vec<PastRun>> {
     Ok(runs)
 }
 
-/// Reads one journal. Lines that are no records, such as half a last one, are passed over.
+/// Parses one journal. Skips lines that are not records, such as a partial last line.
 pub fn read(number: u32, text: &str) -> PastRun {
     let mut run = PastRun {
         number,

@@ -1,7 +1,7 @@
-//! What a run did, appended as it happens: `.kk/<cluster>/journal/<number>.jsonl`, one JSON object a line.
+//! A run's append-only log: `.kk/<cluster>/journal/<number>.jsonl`, one JSON object per line.
 //!
-//! Each record is on the disk before the run goes on; what many hosts have done at the same time goes there together. It
-//! holds no secret and no content of a file. Each line names the digest of the one before: see [`chain`].
+//! Each record is on disk before the run continues; concurrent records of many hosts are written together. The journal contains no secrets
+//! and no file content. Each line has the digest of the previous one: see [`chain`].
 
 use std::fs::File;
 use std::io::{self, Write};
@@ -36,11 +36,11 @@ pub enum JournalRecord {
         host: String,
         step: String,
         changed: usize,
-        /// Parts that held already.
+        /// Parts that were already satisfied.
         #[serde(default)]
         held: usize,
         seconds: f64,
-        /// What was changed, where it is little.
+        /// The changed parts, if there are few.
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         parts: Vec<String>,
     },
@@ -49,7 +49,7 @@ pub enum JournalRecord {
         step: String,
         reason: String,
     },
-    /// The last line. Where it is missing, kk was killed.
+    /// The last line. If it is missing, kk was killed.
     RunEnded {
         outcome: StepOutcome,
         changed: usize,
@@ -82,20 +82,20 @@ pub struct Journal {
     writer: mpsc::Sender<WaitingLine>,
 }
 
-/// The file of a journal, and the digest of the last line that was written to it, or to the journal before.
+/// A journal file, and the digest of the last line written to it or to the previous journal.
 struct Chained {
     file: File,
     last: Digest,
 }
 
-/// A line that is to be written, and who waits for it.
+/// A queued line, and the channel that notifies its sender.
 struct WaitingLine {
     line: String,
     written: oneshot::Sender<io::Result<()>>,
 }
 
 impl Journal {
-    /// Begins the journal of a new run of the site in this directory, under the next free number.
+    /// Starts the journal of a new run in this site directory, with the next free number.
     pub fn begin(site: &Path, command: impl Into<Invocation>, bundle: Option<String>) -> Result<Self, RunError> {
         let folder = site.join("journal");
         let failed = |source| RunError::Journal { path: folder.clone(), source };
@@ -107,7 +107,7 @@ impl Journal {
         let command = command.into().to_string();
         let record = JournalRecord::RunStarted { command, kk: env!("CARGO_PKG_VERSION").into(), bundle };
         let begun = line(&record).and_then(|line| file.append(&[&line]));
-        // Ends when the last clone of the journal goes.
+        // The thread ends when the last clone of the journal is dropped.
         let begun = begun.and_then(|()| {
             std::thread::Builder::new()
                 .name("journal".into())
@@ -118,12 +118,11 @@ impl Journal {
         Ok(journal)
     }
 
-    /// Where it is.
     pub fn path(&self) -> &Path {
         &self.path
     }
 
-    /// Appends a record and waits until the disk has it.
+    /// Appends a record and waits until it is on disk.
     pub async fn record(&self, record: JournalRecord) -> Result<(), RunError> {
         let line = line(&record).map_err(|source| self.refuse(source))?;
         let (written, answer) = oneshot::channel();
@@ -145,7 +144,7 @@ fn line(record: &JournalRecord) -> io::Result<String> {
 }
 
 impl Chained {
-    /// Writes lines through to the disk, each with the digest of the one before.
+    /// Writes and syncs lines, each with the digest of the previous one.
     fn append(&mut self, lines: &[&str]) -> io::Result<()> {
         let mut text = String::new();
         for line in lines {
@@ -159,7 +158,7 @@ impl Chained {
     }
 }
 
-/// Writes what waits, all of it at once: the disk is asked once for whatever came while it was busy.
+/// Writes queued lines in batches: one sync covers all lines that arrived during the previous one.
 fn write_waiting(file: &mut Chained, waiting: &mpsc::Receiver<WaitingLine>) {
     while let Ok(first) = waiting.recv() {
         let batch: Vec<WaitingLine> = std::iter::once(first).chain(waiting.try_iter()).collect();
@@ -169,7 +168,7 @@ fn write_waiting(file: &mut Chained, waiting: &mpsc::Receiver<WaitingLine>) {
                 Ok(()) => Ok(()),
                 Err(error) => Err(io::Error::new(error.kind(), error.to_string())),
             };
-            // Nobody waits any more where the run was interrupted.
+            // The receiver is gone if the run was interrupted.
             let _ = one.written.send(outcome);
         }
     }

@@ -1,4 +1,4 @@
-//! The hosts that a run changes are its alone, whoever else has a copy of the site's directory.
+//! Leases give a run exclusive access to the hosts that it changes, even against runs from a copy of the site directory.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -14,21 +14,21 @@ use crate::host::lease::{self, HeldLease, Lease, LeaseAction, LeaseHolder, RENEW
 use crate::host::part::script::RecordPaths;
 use crate::host::{Machine, Script};
 
-/// How long a host may take to answer.
+/// Timeout for a host's response.
 const PATIENCE: Duration = Duration::from_secs(20);
-/// How long the end of a run may take because of hosts that do not answer.
+/// Timeout for releasing the leases, so that unreachable hosts do not delay the end of a run.
 const LONGEST_END: Duration = Duration::from_secs(10);
-/// Hosts at once.
+/// Number of hosts queried in parallel.
 const AT_ONCE: usize = 50;
-/// Whoever meets a lease that is younger may have begun at the same moment.
+/// A lease younger than this many seconds may belong to a run that started at the same moment.
 const SAME_MOMENT: u64 = 10;
 
 type Machines = BTreeMap<String, Arc<dyn Machine>>;
 
-/// The leases of one run. They are renewed from [`Leases::renew`] on, and given back when this is dropped.
+/// The leases of one run. They are renewed once [`Leases::renew`] is called, and released on drop.
 pub struct Leases {
     hosts: Machines,
-    /// `None` for a run that only looks.
+    /// `None` for a read-only run.
     holder: Option<Arc<LeaseHolder>>,
     places: Arc<RecordPaths>,
     changes: Arc<AtomicBool>,
@@ -36,25 +36,25 @@ pub struct Leases {
 }
 
 impl Leases {
-    /// For a run that may change these hosts. They are had once [`Leases::script`] has said so on each.
+    /// For a run that may change these hosts. The leases are acquired once [`Leases::script`] has succeeded on each.
     pub fn on(hosts: &Machines, holder: &LeaseHolder) -> Self {
         let mut leases = Self::none(hosts);
         leases.holder = Some(Arc::new(holder.clone()));
         leases
     }
 
-    /// For a run that takes none: it changes nothing, or nothing that others build on.
+    /// For a run that takes no leases: it changes nothing, or nothing that other runs depend on.
     pub fn none(hosts: &Machines) -> Self {
         Self { hosts: hosts.clone(), holder: None, places: Arc::default(), changes: Arc::default(), renewal: None }
     }
 
-    /// With the leases in other places of the hosts.
+    /// Overrides the paths of the leases on the hosts.
     pub fn places(mut self, places: RecordPaths) -> Self {
         self.places = Arc::new(places);
         self
     }
 
-    /// Whether the run wants the hosts for itself.
+    /// Whether the run needs exclusive access to the hosts.
     pub fn wanted(&self) -> bool {
         self.holder.is_some()
     }
@@ -64,7 +64,7 @@ impl Leases {
         &self.hosts
     }
 
-    /// Takes the lease of the host on which it runs, or looks at it. Another script may follow it.
+    /// Returns a script that acquires the host's lease, or only reads it. Another script may be appended.
     pub fn script(&self) -> String {
         match &self.holder {
             Some(holder) => lease::script(LeaseAction::Take, holder, &self.places.run),
@@ -72,13 +72,13 @@ impl Leases {
         }
     }
 
-    /// The name that scripts which change a host look for in its lease; empty where there is none.
+    /// Returns the ID that scripts check for in a host's lease before changing the host; empty if there is none.
     pub(crate) fn id(&self) -> &str {
         self.holder.as_ref().map_or("", |holder| &holder.id)
     }
 
-    /// What to do about hosts that others hold. Of two runs that have begun at the same moment, each may have some of the
-    /// hosts: one of them, the same for both, waits until the other has given back what it has.
+    /// Decides what to do about hosts leased by other runs. Two runs that start at the same moment may each get some hosts. Both then agree
+    /// on which one waits until the other has released its leases.
     pub fn meet(&self, others: &[&HeldLease]) -> LeaseConflicts {
         let waits = |held: &&HeldLease| held.age < SAME_MOMENT && self.id() < held.id.as_str();
         match others {
@@ -88,12 +88,12 @@ impl Leases {
         }
     }
 
-    /// Goes on with some of the hosts: the others do not answer.
+    /// Keeps only the wanted hosts, because the others do not respond.
     pub fn keep(&mut self, wanted: impl Fn(&str) -> bool) {
         self.hosts.retain(|host, _| wanted(host));
     }
 
-    /// Renews them from now on, until this is dropped.
+    /// Renews the leases in the background until this is dropped.
     pub fn renew(&mut self, events: &Events) {
         let Some(holder) = self.holder.clone().filter(|_| self.renewal.is_none()) else { return };
         let (hosts, places) = (self.hosts.clone(), self.places.clone());
@@ -116,21 +116,21 @@ impl Leases {
         }));
     }
 
-    /// From now on the run changes hosts, so nobody takes them without knowing of it, should it be killed.
+    /// Marks the leases as changing hosts, so that if this run is killed, no other run takes over unknowingly.
     pub async fn change(&self) {
         if let Some(holder) = self.holder.as_ref().filter(|_| !self.changes.swap(true, Ordering::Relaxed)) {
-            // A host that does not answer fails in its first step.
+            // An unreachable host fails in its first step.
             ask(&self.hosts, LeaseAction::Renew { changes: true }, holder, &self.places).await;
         }
     }
 }
 
-/// What comes of the leases that others have.
+/// The decision about the leases of other runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LeaseConflicts {
     /// There are none.
     Alone,
-    /// They are about to be given back.
+    /// They are about to be released.
     Wait,
     Refused,
 }
@@ -143,10 +143,10 @@ impl Drop for Leases {
         let (Some(holder), Ok(runtime)) = (self.holder.take(), Handle::try_current()) else { return };
         let (hosts, places) = (std::mem::take(&mut self.hosts), self.places.clone());
         let end = async move {
-            // Hosts that do not hear of it see that it is renewed no more.
+            // Hosts that miss the release see that the lease is no longer renewed.
             let _ = tokio::time::timeout(LONGEST_END, ask(&hosts, LeaseAction::End, &holder, &places)).await;
         };
-        // The process may end right behind this.
+        // The process may exit right after this.
         match runtime.runtime_flavor() {
             RuntimeFlavor::MultiThread => tokio::task::block_in_place(|| runtime.block_on(end)),
             _ => drop(runtime.spawn(end)),
@@ -154,7 +154,7 @@ impl Drop for Leases {
     }
 }
 
-/// Does this with the lease of every host; those that do not answer are not among the answers.
+/// Applies the action to every host's lease. Hosts that do not respond are missing from the result.
 pub async fn ask(
     hosts: &Machines,
     action: LeaseAction,
@@ -167,7 +167,7 @@ pub async fn ask(
     let asked = hosts.into_iter().map(|(host, machine)| {
         let script = Script::calling(&text, PATIENCE);
         async move {
-            // Connecting again counts too: the others are not to wait for a host that is down.
+            // The timeout includes reconnecting, so that the other hosts do not wait for one that is down.
             let output = tokio::time::timeout(PATIENCE, machine.run(&script)).await.ok()?.ok()?;
             Some((host, lease::parse(&output.stdout)?))
         }
@@ -188,7 +188,7 @@ mod tests {
         assert_eq!(ann.meet(&[]), LeaseConflicts::Alone);
         assert_eq!(ann.meet(&[&held("b", 0)]), LeaseConflicts::Wait);
         assert_eq!(bob.meet(&[&held("a", 0)]), LeaseConflicts::Refused);
-        // One that has been at work for a while gives nothing back.
+        // A run that has been active for a while does not release its leases.
         assert_eq!(ann.meet(&[&held("b", 0), &held("c", 100)]), LeaseConflicts::Refused);
     }
 }

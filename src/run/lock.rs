@@ -1,4 +1,4 @@
-//! One `kk` at a time works on a site.
+//! The site lock: only one `kk` at a time works on a site.
 
 use std::fs::{File, TryLockError};
 use std::io::{self, Read, Seek, Write};
@@ -12,7 +12,7 @@ use crate::disk::{self, DocumentKind, FileAccess};
 use crate::host::lease;
 use crate::host::part::script::random_word;
 
-/// Holds the site until it is dropped or the process ends, however it ends.
+/// Locks the site until it is dropped or the process ends for any reason.
 #[derive(Debug)]
 pub struct SiteLock {
     file: File,
@@ -20,20 +20,20 @@ pub struct SiteLock {
 }
 
 impl Drop for SiteLock {
-    /// A child that another thread is starting holds all that is open here until it becomes another program. Closing alone would
-    /// leave the lock with it for that while.
+    /// A child process that another thread is spawning shares all open files until it calls exec. Only closing the file would leave the
+    /// lock held until then.
     fn drop(&mut self) {
-        // It is as free as it can be: closing follows.
+        // If unlocking fails, closing the file follows anyway.
         let _ = self.file.unlock();
     }
 }
 
-/// Why the site could not be had.
+/// Why the site could not be locked.
 #[derive(Debug, thiserror::Error)]
 pub enum SiteLockError {
     #[error("another kk is running for this site: {holder}")]
     Held {
-        /// Who, since when, with which command.
+        /// The holder's user, start time and command.
         holder: String,
     },
     #[error("cannot lock {}", path.display())]
@@ -50,8 +50,7 @@ struct LockHolder {
     pid: u32,
     user: String,
     since: String,
-    /// Names the directory on hosts, beside the number of this very file: a copy of the directory has another file, and gets a name of
-    /// its own.
+    /// Identifies the site directory on hosts. Stored with this file's inode number, so that a copy of the directory gets its own ID.
     #[serde(default)]
     id: String,
     #[serde(default)]
@@ -59,8 +58,7 @@ struct LockHolder {
 }
 
 impl SiteLock {
-    /// Takes the lock of the site in this directory, which is made where it is missing; `command` is shown to others who
-    /// want it meanwhile.
+    /// Locks the site in this directory, creating the directory if needed. `command` is shown to others that try to lock it meanwhile.
     pub fn take(site: &Path, command: Command) -> Result<Self, SiteLockError> {
         let path = site.join("lock");
         let refuse = |source| SiteLockError::File { path: path.clone(), source };
@@ -85,7 +83,7 @@ impl SiteLock {
             id: before.map_or_else(|| format!("{:016x}{:016x}", random_word(), random_word()), |before| before.id),
             file: number,
         };
-        // Overwritten and then cut: whoever is killed in between leaves the directory its name.
+        // Overwrite, then truncate, so that the directory keeps its ID if kk is killed in between.
         let text = serde_json::to_string(&holder).map_err(|error| refuse(error.into()))? + "\n";
         file.rewind().map_err(refuse)?;
         file.write_all(text.as_bytes()).map_err(refuse)?;
@@ -96,25 +94,25 @@ impl SiteLock {
         })
     }
 
-    /// Who holds the site, for the leases on its hosts.
+    /// Returns the lock's holder, for the leases on the hosts.
     pub fn holder(&self) -> &lease::LeaseHolder {
         &self.holder
     }
 }
 
-/// Who runs this process, and where: `ann@laptop`.
+/// Returns the user and machine of this process: `ann@laptop`.
 pub fn who() -> String {
     let user = Some(user()).filter(|user| !user.is_empty());
     format!("{}@{}", user.as_deref().unwrap_or("somebody"), machine())
 }
 
-/// The person, also where sudo has made root of them. Timers and containers have no variable that names it.
+/// Returns the invoking user, even under sudo. Timers and containers have no variable for it.
 fn user() -> String {
     let named = |name: &&str| std::env::var(name).ok().filter(|user| !user.is_empty());
     ["SUDO_USER", "USER", "LOGNAME"].iter().find_map(named).or_else(of_system).unwrap_or_default()
 }
 
-/// The name that the system knows this process's user by.
+/// Returns the system's name for this process's user ID.
 fn of_system() -> Option<String> {
     let own = std::fs::metadata("/proc/self").ok()?.uid().to_string();
     let users = disk::read_text(Path::new("/etc/passwd"), DocumentKind::Note).ok()?;
@@ -178,7 +176,7 @@ mod tests {
         std::fs::copy(folder.join("lock"), copy.join("lock")).unwrap();
         assert_ne!(id(&copy), first);
         assert_eq!(id(&folder), first, "a second run is known by the same name");
-        // One that was killed while it wrote a shorter text.
+        // Simulates a kk that was killed while writing a shorter text.
         let text = std::fs::read_to_string(folder.join("lock")).unwrap();
         std::fs::write(folder.join("lock"), text + "06Z\"}\n").unwrap();
         assert_eq!(id(&folder), first);

@@ -45,12 +45,12 @@ pub use skipped_hosts::SkipPolicy;
 pub use stop::StopSignal;
 pub use survey::survey;
 
-/// Where the bytes come from that hosts need: a bundle.
+/// The source of the files that hosts need: a bundle.
 pub trait ContentSource: Send + Sync {
     /// The uncompressed bytes of the entry at this path.
     fn open(&self, path: &str) -> io::Result<Box<dyn Read + Send>>;
 
-    /// Bytes of the blobs of these images, each blob once; 0 where it is not known.
+    /// Returns the size of these images, counting each blob once; 0 if unknown.
     fn size_of_images(&self, _references: &[&str]) -> u64 {
         0
     }
@@ -59,20 +59,20 @@ pub trait ContentSource: Send + Sync {
 /// What a run did.
 #[derive(Clone, Debug, Default, PartialEq, serde::Serialize)]
 pub struct RunSummary {
-    /// Parts that had to be made to hold, and things that the operator's machine changed.
+    /// Changed parts, plus the changes made by the operator's machine.
     pub changed: usize,
-    /// Parts that held already.
+    /// Parts that were already satisfied.
     pub held: usize,
     pub seconds: f64,
     /// What was done on each host, by name.
     pub hosts: BTreeMap<String, HostSummary>,
-    /// Hosts that failed and were left out, with why.
+    /// Hosts that failed and were skipped, with the reason.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub left_out: BTreeMap<String, String>,
 }
 
 impl RunSummary {
-    /// Adds what a further run did.
+    /// Adds the summary of another run.
     pub fn add(&mut self, further: Self) {
         self.changed += further.changed;
         self.held += further.held;

@@ -1,4 +1,4 @@
-//! What the machine does where `kk` runs: files beside the cluster file, images to the registry.
+//! Work on the machine that runs `kk`: writing files next to the cluster file, and pushing images to the registry.
 
 use std::error::Error;
 use std::io;
@@ -14,7 +14,7 @@ use crate::plan::{ManageRegistry, OperatorWork, PushImages};
 
 /// Performs the work of the operator's machine.
 pub trait OperatorActions: Send + Sync {
-    /// Does the work, and says how many things had to be changed. Safe to repeat.
+    /// Performs the work and returns the number of changes. Idempotent.
     fn perform<'a>(&'a self, work: &'a OperatorWork, events: Events) -> BoxFuture<'a, Result<usize, OperatorError>>;
 }
 
@@ -53,7 +53,7 @@ pub enum RegistryWork {
 
 #[cfg(test)]
 impl RegistryWork {
-    /// What a registry without anything would lack.
+    /// Returns the number of changes for an empty registry.
     pub fn count(&self) -> usize {
         match self {
             Self::Push(work) => work.images.len(),
@@ -62,11 +62,11 @@ impl RegistryWork {
     }
 }
 
-/// Does it, and says how many things the registry did not have yet.
+/// Performs registry work and returns the number of items that the registry did not have yet.
 pub type RegistryFunction =
     Box<dyn Fn(RegistryWork, Events) -> BoxFuture<'static, Result<usize, Box<dyn Error + Send + Sync>>> + Send + Sync>;
 
-/// The machine where `kk` runs.
+/// The machine that runs `kk`.
 pub struct Operator {
     pub registry: RegistryFunction,
 }
@@ -88,7 +88,7 @@ impl OperatorActions for Operator {
                         .map_err(|source| OperatorError::Manage { task, registry, source })
                 }
                 OperatorWork::Application(action) => Err(OperatorError::Application { reason: action.title.clone() }),
-                // It needs the hosts, so the executor runs it.
+                // The probe needs the hosts, so the executor runs it.
                 OperatorWork::Probe(_) => Ok(0),
                 OperatorWork::KeepFile { path, content } => keep_file(path, content)
                     .map(usize::from)
@@ -123,7 +123,7 @@ pub(super) fn is_kept(path: &Path, content: &SecretString) -> bool {
     })
 }
 
-/// True when the file had to be changed.
+/// Writes the file if needed, and returns whether it changed.
 fn keep_file(path: &Path, content: &SecretString) -> io::Result<bool> {
     let wanted = content.expose_secret().as_bytes();
     if is_kept(path, content) {

@@ -1,4 +1,4 @@
-//! How tasks and steps come out: counted, told and journalled.
+//! Counts, reports and journals the outcomes of tasks and steps.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -12,15 +12,15 @@ use super::skipped_hosts::SkippedHosts;
 use super::{HostSummary, RunError, RunSummary};
 use crate::event::{Event, Events};
 
-/// The name under which events and the journal know the operator's machine. No host can have it: it is not a host name.
+/// The name of the operator's machine in events and the journal. It is not a valid host name, so it cannot collide.
 pub(super) const OPERATOR: &str = "(this machine)";
 
-/// How a task came out.
+/// The outcome of a task.
 pub(super) enum TaskEnd {
     Done,
-    /// Not finished, because nothing new should begin.
+    /// Not finished, because the run is stopping.
     Halted,
-    /// It failed, and the run does without the host from now on.
+    /// The task failed, and the run skips the host from now on.
     LeftOut,
     Failed(Box<StepFailure>),
     Journal(RunError),
@@ -31,7 +31,7 @@ pub(super) struct RunState {
     pub halt: AtomicBool,
     pub progress: Arc<RunProgress>,
     pub tally: Mutex<RunSummary>,
-    /// Hosts that give each other files, where that is of use.
+    /// Peer-to-peer transfer, if it is useful for this run.
     pub peers: Option<Peers>,
     pub left_out: SkippedHosts,
 }
@@ -40,7 +40,7 @@ pub(super) struct RunState {
 #[derive(Default)]
 pub(super) struct ChangedParts {
     count: usize,
-    /// Their names, where they are few: of a host that was as it should be, people want to know what was not.
+    /// Their names, if there are few: on an otherwise correct host, the operator wants to know what differed.
     few: Vec<String>,
 }
 
@@ -52,13 +52,13 @@ impl ChangedParts {
         Self { count, few: if count <= Self::FEW { names } else { Vec::new() } }
     }
 
-    /// Work that has no parts with names.
+    /// For work without named parts.
     pub fn counted(count: usize) -> Self {
         Self { count, few: Vec::new() }
     }
 }
 
-/// Where outcomes are told.
+/// Reports the outcome of a step.
 pub(super) struct OutcomeReporter<'a> {
     pub shared: &'a RunState,
     pub journal: &'a Journal,
@@ -68,7 +68,7 @@ pub(super) struct OutcomeReporter<'a> {
 }
 
 impl OutcomeReporter<'_> {
-    /// Counts, tells and journals how a step came out that was done for this host.
+    /// Counts, reports and journals the outcome of a step for this host.
     pub(super) async fn end(
         &self,
         host: String,

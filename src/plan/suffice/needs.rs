@@ -138,7 +138,7 @@ impl ClusterNeeds {
         needs
     }
 
-    /// Reports binaries whose version in the bundle cannot produce the requested installation.
+    /// Reports binaries whose version in the bundle is too old for this cluster.
     fn add_old(&mut self, cluster: &Cluster, inventory: &Inventory) {
         let Kubernetes { version: kubernetes, ignore_preflight_errors: ignored, .. } = &cluster.spec.kubernetes;
         for needed in &self.components {

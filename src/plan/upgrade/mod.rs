@@ -1,4 +1,4 @@
-//! From one release of Kubernetes to another: the way, what stands in it, and the plans of each hop.
+//! Kubernetes upgrades: the upgrade path, its obstacles, and the plans of each hop.
 
 mod guard;
 mod hops;
@@ -20,16 +20,16 @@ pub use stages::{hop, place, put_back, set_aside};
 /// One hop of an upgrade: `inputs.cluster` names its release.
 pub struct UpgradeHop<'a> {
     pub inputs: &'a Inputs<'a>,
-    /// What the cluster says of its settings, for those that an upgrade would otherwise overwrite.
+    /// The cluster's live settings, which the upgrade would otherwise overwrite.
     pub live: Option<&'a LiveCluster>,
-    /// Releases of etcd that all members take one after the other before the bundle's; see [`crate::install::etcd::path`].
+    /// Intermediate etcd versions that all members go through, in order, before the bundle's; see [`crate::install::etcd::path`].
     pub etcd_through: &'a [String],
     /// Push the bundle's images to the registry.
     pub push_images: bool,
-    /// Workers that are emptied at a time; at least one.
+    /// Number of workers drained at a time; at least one.
     pub max_unavailable: usize,
-    /// How long emptying a node may take.
+    /// Timeout for draining a node.
     pub drain: Duration,
-    /// Pods that nothing will start again elsewhere are deleted too.
+    /// Also delete pods that no controller recreates.
     pub force: bool,
 }

@@ -1,8 +1,8 @@
-//! Releases of Kubernetes, as far as an upgrade depends on them.
+//! Kubernetes version numbers, as far as an upgrade needs them.
 
 use std::fmt;
 
-/// A release of Kubernetes 1. Ordered by minor and patch.
+/// A Kubernetes 1.x release. Ordered by minor and patch.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct KubernetesRelease {
     /// 35 in `v1.35.4`.
@@ -13,18 +13,18 @@ pub struct KubernetesRelease {
 }
 
 impl KubernetesRelease {
-    /// Reads `v1.35.4`; `None` for what is no release of Kubernetes 1.
+    /// Parses `v1.35.4`. `None` if the text is not a Kubernetes 1.x release.
     pub fn parse(text: &str) -> Option<Self> {
         let mut numbers = text.strip_prefix('v')?.splitn(3, '.');
         let (major, minor, patch) = (numbers.next()?, numbers.next()?, numbers.next()?);
-        // What stands behind the patch's number is of a pre-release or of a distribution.
+        // A suffix after the patch number marks a pre-release or a distribution.
         let patch = patch.split(['-', '+']).next()?;
         let plain = text.len() <= 64 && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b".-+".contains(&byte));
         (major == "1" && plain).then_some(())?;
         Some(Self { minor: minor.parse().ok()?, patch: patch.parse().ok()?, text: text.to_owned() })
     }
 
-    /// With its `v`.
+    /// Includes the leading `v`.
     pub fn as_str(&self) -> &str {
         &self.text
     }

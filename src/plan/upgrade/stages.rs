@@ -1,4 +1,4 @@
-//! The plans of one hop. Each stage waits for the one before: one host at a time is not what it was.
+//! The plans of one hop. Each stage waits for the previous one, so only one host is in transition at a time.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,7 @@ use crate::plan::endpoint::endpoint;
 use crate::plan::stages::Stages;
 use crate::plan::{Order, Plan, create};
 
-/// What disturbs nobody: the registry has the images of the release, and every node has pulled its own.
+/// Plans the non-disruptive part: pushes the release's images to the registry, and has every node pull its own.
 pub fn place(hop: &UpgradeHop) -> Result<Plan, InstallError> {
     let inputs = hop.inputs;
     let cluster = inputs.cluster;
@@ -38,7 +38,7 @@ pub fn place(hop: &UpgradeHop) -> Result<Plan, InstallError> {
     Ok(stages.plan(cluster))
 }
 
-/// The hop itself: etcd, control planes one by one, addons, workers in batches, and what goes over all nodes.
+/// Plans the hop itself: etcd, control planes one by one, addons, workers in batches, then what runs on all nodes.
 pub fn hop(hop: &UpgradeHop) -> Result<Plan, InstallError> {
     let inputs = hop.inputs;
     let cluster = inputs.cluster;
@@ -102,7 +102,7 @@ pub fn hop(hop: &UpgradeHop) -> Result<Plan, InstallError> {
     Ok(stages.plan(cluster))
 }
 
-/// The members that leave the last minor of etcd with the version 2 API when they take this release.
+/// Returns the members that, with this version, leave the last etcd minor version that has the v2 API.
 fn leaving_v2<'a>(inputs: &Inputs<'a>, version: &str) -> Vec<&'a Host> {
     let leaves = |host: &&Host| {
         let running = inputs.hosts.get(&host.name).and_then(|found| found.etcd_version.as_deref());
@@ -111,14 +111,14 @@ fn leaving_v2<'a>(inputs: &Inputs<'a>, version: &str) -> Vec<&'a Host> {
     inputs.cluster.etcd_hosts().into_iter().filter(leaves).collect()
 }
 
-/// All of them are asked before the first goes: there is no way back.
+/// Checks all these members before the first is upgraded, because there is no rollback.
 fn check_v2(stages: &mut Stages, cluster: &Cluster, members: Vec<&Host>) {
     stages
         .stage("etcd-v2-data", "Check etcd for data that the new release refuses")
         .each(members, |_| [etcd::without_v2_data(cluster)]);
 }
 
-/// Hosts that are left out take no pods while the others are upgraded.
+/// Cordons the skipped hosts while the others are upgraded.
 pub fn set_aside(cluster: &Cluster, lead: &str, left_out: &BTreeSet<String>) -> Plan {
     let mut stages = Stages::in_sequence();
     stages
@@ -127,7 +127,7 @@ pub fn set_aside(cluster: &Cluster, lead: &str, left_out: &BTreeSet<String>) -> 
     stages.plan(cluster)
 }
 
-/// Nodes that were emptied and not upgraded take pods again.
+/// Uncordons the nodes that were drained but not upgraded.
 pub fn put_back(cluster: &Cluster, lead: &str) -> Plan {
     let version = &cluster.spec.kubernetes.version;
     let mut stages = Stages::in_sequence();
@@ -136,14 +136,14 @@ pub fn put_back(cluster: &Cluster, lead: &str) -> Plan {
     stages.plan(cluster)
 }
 
-/// What is done on a node while it is empty.
+/// Returns the steps that run on a node while it is drained.
 fn node_steps(inputs: &Inputs, host: &Host) -> Result<Vec<Step>, InstallError> {
     let mut steps = runtime::install(inputs, host)?;
     steps.push(kubernetes::upgrade::kubelet(inputs, host)?);
     Ok(steps)
 }
 
-/// These nodes are emptied, changed side by side, and take pods again when they are ready.
+/// Drains these nodes, upgrades them in parallel, and uncordons them when they are Ready.
 fn batch(
     stages: &mut Stages,
     hop: &UpgradeHop,

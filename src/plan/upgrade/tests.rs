@@ -1,4 +1,4 @@
-//! What stands in the way of an upgrade, and what is planned for one.
+//! Tests upgrade obstacles and upgrade plans.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -151,7 +151,7 @@ fn the_kubelet_comes_last_and_no_text_holds_what_shells_would_read() {
     }
 }
 
-/// A cluster as it should be before an upgrade.
+/// Returns the facts of a cluster that is ready for an upgrade.
 fn facts() -> BTreeMap<String, UpgradeFacts> {
     let mut all: BTreeMap<String, UpgradeFacts> = BTreeMap::new();
     for host in cluster().nodes() {

@@ -1,21 +1,21 @@
-//! Who has what, who gets what, and who serves whom: pure bookkeeping.
+//! Tracks which host has, needs and serves which file. Pure.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::digest::Digest;
 
-/// Readers that one host serves at a time. One would leave a network idle while its reader hashes and writes; with more, all
-/// are done late, and nobody can serve meanwhile.
+/// Clients that one host serves at a time. With one, the network would idle while that client hashes and writes. With more, all finish
+/// late, and none can serve meanwhile.
 const READERS: usize = 2;
-/// So many failures with different hosts, and a host is not tried any more: a firewall is in its way, or it is not in order.
+/// After failures with this many different hosts, a host is no longer tried: a firewall blocks it, or it is faulty.
 const STRIKES: usize = 2;
 
 /// What a host does next to get one of the files that it wants.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NextTransfer {
-    /// Fetch this one from that host.
+    /// Fetch this file from that host.
     Fetch { digest: Digest, from: String },
-    /// Take this one from the operator.
+    /// Upload this file from the operator's machine.
     Upload { digest: Digest },
     /// Ask again when something has changed.
     Wait,
@@ -26,21 +26,21 @@ pub enum NextTransfer {
 pub struct PeerLedger {
     /// Hosts that have a file and may serve it.
     sources: BTreeMap<Digest, BTreeSet<String>>,
-    /// Hosts that are getting a file.
+    /// Hosts that are receiving a file.
     coming: BTreeMap<Digest, BTreeSet<String>>,
-    /// How many each host serves at this moment.
+    /// Number of clients that each host is serving now.
     serving: BTreeMap<String, usize>,
-    /// How many each host has served, and tried to.
+    /// Number of transfers that each host has served or attempted.
     served: BTreeMap<String, usize>,
-    /// Reader and source between which nothing went.
+    /// Pairs of client and source whose transfer failed.
     broken: BTreeSet<(String, String)>,
-    /// Hosts that can be no peer.
+    /// Hosts that cannot be peers.
     apart: BTreeSet<String>,
 }
 
 impl PeerLedger {
-    /// Decides for a host that wants these files, and notes what was decided. A source is preferred to the operator, also one
-    /// that will have the file soon; of several, the one that has had the fewest readers.
+    /// Chooses and records the next transfer for a host that wants these files. Prefers a peer to the operator's machine, even one that is
+    /// still receiving the file. Among peers, picks the one that has had the fewest clients.
     pub fn next(&mut self, host: &str, wanted: &[Digest]) -> NextTransfer {
         for digest in wanted {
             let free = self.sources.get(digest).into_iter().flatten().filter(|source| {
@@ -65,7 +65,7 @@ impl PeerLedger {
         NextTransfer::Wait
     }
 
-    /// A host has what it went for, or has given up; `kept`: it has it for others too.
+    /// Records that a host has received a file, or given up. `kept`: it can serve the file to others.
     pub fn done(&mut self, host: &str, digest: &Digest, from: Option<&str>, kept: bool) {
         if let Some(coming) = self.coming.get_mut(digest) {
             coming.remove(host);
@@ -78,7 +78,7 @@ impl PeerLedger {
         }
     }
 
-    /// Nothing went between these two; what the reader went for is still to be had.
+    /// Records a failed transfer between two hosts. The client still needs the file.
     pub fn failed(&mut self, reader: &str, source: &str) {
         self.broken.insert((reader.to_owned(), source.to_owned()));
         let strikes = |host: &str| self.broken.iter().filter(|(a, b)| a == host || b == host).count();
@@ -89,7 +89,7 @@ impl PeerLedger {
         }
     }
 
-    /// A host can be no peer: the program does not run there, or its connection has ended.
+    /// Excludes a host as a peer, because the binary does not run there or its connection has ended.
     pub fn set_apart(&mut self, host: &str) {
         self.apart.insert(host.to_owned());
     }
@@ -155,7 +155,7 @@ mod tests {
         ledger.done("a", &x, None, false);
         assert_eq!(ledger.next("b", &[x]), NextTransfer::Upload { digest: x });
         ledger.done("b", &x, None, true);
-        // A pair that does not work takes the operator's upload at once, and others are still served.
+        // After a failed pair, the client immediately falls back to an upload, and others are still served.
         assert_eq!(ledger.next("c", &[x]), fetch(x, "b"));
         ledger.failed("c", "b");
         ledger.done("c", &x, Some("b"), false);
@@ -163,7 +163,7 @@ mod tests {
         assert_eq!(ledger.next("d", &[x]), fetch(x, "b"));
         ledger.failed("d", "b");
         ledger.done("d", &x, Some("b"), false);
-        // Two hosts could not read from it: it is tried no more.
+        // Two hosts could not read from this source, so it is no longer tried.
         assert_eq!(ledger.next("e", &[x]), NextTransfer::Wait);
         ledger.done("c", &x, None, true);
         assert_eq!(ledger.next("e", &[x]), fetch(x, "c"));
