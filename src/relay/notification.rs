@@ -81,7 +81,7 @@ impl Alert {
         }
     }
 
-    /// Returns an annotation in the bot's language. Falls back to English, then to the alert's name.
+    /// Returns an annotation in the bot's language. Falls back to English, then (for the summary) to the alert's name.
     fn text(&self, annotation: &str, language: Language) -> String {
         let own = (language == Language::Chinese).then(|| self.annotations.get(&format!("{annotation}_zh"))).flatten();
         let found = own.or_else(|| self.annotations.get(annotation)).cloned();

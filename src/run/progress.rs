@@ -1,4 +1,4 @@
-//! Bytes moved to hosts and bytes moved by the operator's machine, as one total for the whole job.
+//! Bytes transferred to hosts and by the operator's machine, as one total for the whole job.
 
 use std::io::{self, Read};
 use std::sync::Arc;
@@ -6,15 +6,15 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use crate::event::{Event, Events, Sink};
 
-/// Knows how many bytes a run moves. It begins with all that the plan names, so that the total never grows, and gets less with
-/// each thing that turns out to be in its place.
+/// Tracks the bytes that a run transfers. The total starts with everything in the plan, so that it never grows, and shrinks for each item
+/// that is already in place.
 pub struct RunProgress {
     events: Events,
     total: AtomicU64,
 }
 
 impl RunProgress {
-    /// For a run that moves at most so many bytes.
+    /// Creates the tracker for a run that transfers at most `most` bytes.
     pub fn new(events: Events, most: u64) -> Arc<Self> {
         if most > 0 {
             events.emit(Event::BytesTotal { total: most });
@@ -22,27 +22,27 @@ impl RunProgress {
         Arc::new(Self { events, total: AtomicU64::new(most) })
     }
 
-    /// What was counted as `before` bytes turned out to be `now` bytes.
+    /// Corrects the total for an item that was estimated at `before` bytes and has `now` bytes.
     pub fn settle(&self, before: u64, now: u64) {
         if before != now {
-            // Wraps where it gets less, and back again.
+            // A decrease wraps here, and wraps back in the addition.
             let change = now.wrapping_sub(before);
             let total = self.total.fetch_add(change, Ordering::Relaxed).wrapping_add(change);
             self.events.emit(Event::BytesTotal { total });
         }
     }
 
-    /// Reports what passes through a reader.
+    /// Wraps a reader so that it reports its progress.
     pub fn watch(self: &Arc<Self>, reader: Box<dyn Read + Send>) -> Box<dyn Read + Send> {
         Box::new(WatchedReader { reader, progress: self.clone(), untold: 0 })
     }
 
-    /// Bytes came another way than through a reader of ours.
+    /// Reports bytes that did not pass through a wrapped reader.
     pub fn moved(&self, bytes: u64) {
         self.events.emit(Event::BytesMoved { bytes });
     }
 
-    /// Where work reports that was counted as so many bytes: its own total is one part of the whole.
+    /// Returns the event sink for work estimated at `counted` bytes. The total that it reports becomes its share of the run's total.
     pub fn part(self: &Arc<Self>, counted: u64) -> Events {
         Arc::new(ProgressShare { progress: self.clone(), counted: AtomicU64::new(counted) })
     }
@@ -64,7 +64,7 @@ impl Sink for ProgressShare {
     }
 }
 
-/// Often enough for a bar, seldom enough to cost nothing.
+/// Progress is reported after this many bytes: often enough for a progress bar, at negligible cost.
 const TELL_EVERY: u64 = 1 << 20;
 
 struct WatchedReader {

@@ -1,5 +1,5 @@
-//! What the engine itself takes for many hosts. These tests measure and print; they run when they are asked for, by
-//! `scripts/bench engine`.
+//! Measures the engine's own overhead with many hosts. These tests print their results, and run only on request, through `scripts/bench
+//! engine`.
 
 use std::fs;
 use std::io::{self, Read};
@@ -16,19 +16,19 @@ use crate::event::silent;
 use crate::host::{Machine, MachineError, Script, ScriptOutput};
 use crate::plan::tests::{bare, many};
 
-/// As the program has it.
+/// The same allocator as in the binary.
 #[cfg(all(target_env = "musl", feature = "jemalloc"))]
 #[global_allocator]
 static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 
-/// How long a simulated host takes for every answer.
+/// The latency of every response from a simulated host.
 const LATENCY: Duration = Duration::from_millis(20);
 
-/// A host that is bare, and does at once whatever it is told. It answers as scripts do: a line for each part.
+/// A bare host that executes everything instantly. It responds as scripts do, with one line per part.
 struct Simulated {
     name: String,
     asked: Arc<AtomicU64>,
-    /// CPU time that playing hosts takes, in nanoseconds: elsewhere it would be the hosts' own.
+    /// CPU time spent simulating hosts, in nanoseconds. In a real run, the hosts would spend it.
     played: Arc<AtomicU64>,
 }
 
@@ -93,7 +93,7 @@ impl Machine for Simulated {
     }
 }
 
-/// Any byte of any bundle.
+/// Stands in for the content of any bundle.
 struct EmptyContent;
 
 impl ContentSource for EmptyContent {
@@ -109,7 +109,7 @@ fn processor() -> f64 {
     (fields[11].parse::<f64>().unwrap() + fields[12].parse::<f64>().unwrap()) / 100.0
 }
 
-/// The most memory that this process has had, in KiB.
+/// Returns the peak memory of this process, in KiB.
 fn peak() -> u64 {
     let status = fs::read_to_string("/proc/self/status").unwrap();
     let line = status.lines().find(|line| line.starts_with("VmHWM:")).unwrap();
@@ -119,7 +119,7 @@ fn peak() -> u64 {
 #[test]
 #[ignore = "measures, for scripts/bench engine"]
 fn plans_for_many_hosts() {
-    // The smaller one first: the peak of memory is that of the process.
+    // The smaller case runs first, because peak memory is per process.
     for hosts in [100, 1000] {
         let begun = Instant::now();
         let plan = bare(&many(hosts));

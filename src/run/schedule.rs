@@ -1,31 +1,31 @@
-//! Which work may begin: pure bookkeeping over the stages of a plan.
+//! Decides which tasks of a plan may start. Pure.
 
 use std::collections::{BTreeSet, HashMap};
 
 use crate::plan::{Order, Plan};
 
-/// One task of a plan, by the places of its stage and of itself.
+/// A task, identified by its stage's index and its index within the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct TaskId {
     pub stage: usize,
     pub task: usize,
 }
 
-/// What is waiting, and for what. Beside each task stands a gate for each stage, which opens when all tasks of it are
-/// done: a stage of five hundred hosts that waits for another has so many edges, and not their square.
+/// The dependency graph. Besides a node per task, each stage has a gate node that opens when all its tasks are done. So a dependency
+/// between stages of 500 hosts needs a linear number of edges, not a quadratic one.
 pub struct Schedule {
-    /// The first task of each stage, as a number among all tasks.
+    /// The global index of each stage's first task.
     first: Vec<usize>,
-    /// By task, and then by gate: how much it still waits for.
+    /// Number of unmet dependencies of each node: tasks first, then gates.
     needs: Vec<usize>,
-    /// By task, and then by gate: what waits for it.
+    /// The dependents of each node: tasks first, then gates.
     waiting: Vec<Vec<usize>>,
-    /// Tasks that wait for nothing more and have not been begun.
+    /// Tasks that have no unmet dependencies and have not started.
     ready: Vec<TaskId>,
 }
 
 impl Schedule {
-    /// All tasks wait. Fails where a stage waits for one that is not there, or stages wait for each other.
+    /// Builds the graph. Fails if a stage depends on an unknown stage, or on a cycle.
     pub fn new(plan: &Plan) -> Result<Self, String> {
         let mut first = Vec::with_capacity(plan.stages.len());
         let mut tasks = 0;
@@ -35,7 +35,7 @@ impl Schedule {
         }
         let count = tasks + plan.stages.len();
         let mut schedule = Self { first, needs: vec![0; count], waiting: vec![Vec::new(); count], ready: Vec::new() };
-        // Each host, and the operator's machine as `None`, goes through its tasks one after the other.
+        // Each host, and the operator's machine as `None`, runs its tasks in sequence.
         let mut latest: HashMap<Option<&str>, usize> = HashMap::new();
         for (stage_index, stage) in plan.stages.iter().enumerate() {
             let mut gates = Vec::new();
@@ -52,7 +52,7 @@ impl Schedule {
                 gates.iter().copied().chain(before).chain(own).for_each(|earlier| schedule.wait(node, earlier));
                 schedule.wait(tasks + stage_index, node);
             }
-            // Also where the stage has no task: it is not done before what it waits for.
+            // Even a stage without tasks is not done before its dependencies.
             gates.iter().for_each(|earlier| schedule.wait(tasks + stage_index, *earlier));
         }
         schedule.refuse_circles(plan)?;
@@ -67,7 +67,7 @@ impl Schedule {
         std::mem::take(&mut self.ready)
     }
 
-    /// Notes that a task is done; true when it was the last of its stage.
+    /// Marks a task as done. Returns true if it was the last of its stage.
     pub fn done(&mut self, id: TaskId) -> bool {
         let Some(first) = self.first.get(id.stage) else { return false };
         self.pass(first + id.task);
@@ -80,7 +80,7 @@ impl Schedule {
         self.waiting[earlier].push(node);
     }
 
-    /// What waited for this node waits for one thing less.
+    /// Marks this node as done for all its dependents.
     fn pass(&mut self, node: usize) {
         for later in std::mem::take(&mut self.waiting[node]) {
             self.needs[later] -= 1;
@@ -90,7 +90,7 @@ impl Schedule {
         }
     }
 
-    /// A task may begin; a gate is passed at once.
+    /// Marks a task as ready, or passes a gate immediately.
     fn free(&mut self, node: usize) {
         match self.task(node) {
             Some(id) => self.ready.push(id),

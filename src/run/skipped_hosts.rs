@@ -1,4 +1,4 @@
-//! Hosts that a run does without: workers, where the user has allowed it.
+//! Hosts that a run skips: workers, if the user has allowed it.
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -7,18 +7,18 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use super::error::StepFailure;
 use crate::host::part::script::RecordPaths;
 
-/// Which hosts a run may do without, and which it does without from its beginning.
+/// Which hosts a run may skip, and which it skips from the start.
 #[derive(Clone, Debug, Default)]
 pub struct SkipPolicy {
     /// Hosts whose failure does not stop the run.
     pub may_fail: BTreeSet<String>,
-    /// How many of them may fail; one more stops it. `None`: all of them.
+    /// How many of them may fail before the run stops. `None` means all.
     pub most: Option<usize>,
-    /// Hosts of the cluster that the plan has no work for, as they were left out before: nothing waits for them.
+    /// Cluster hosts that were skipped earlier, so the plan has no work for them. Nothing waits for them.
     pub absent: BTreeSet<String>,
 }
 
-/// The hosts that one run has left out so far.
+/// The hosts that one run has skipped so far.
 pub(super) struct SkippedHosts {
     policy: SkipPolicy,
     failed: Mutex<BTreeMap<String, String>>,
@@ -29,12 +29,12 @@ impl SkippedHosts {
         Self { policy, failed: Mutex::default() }
     }
 
-    /// Whether the run does without this host by now.
+    /// Whether the run now skips this host.
     pub fn holds(&self, host: &str) -> bool {
         self.policy.absent.contains(host) || self.failed().contains_key(host)
     }
 
-    /// Leaves a host out that has failed; the failure comes back where the run cannot do without it.
+    /// Skips a failed host. Returns the failure if the run cannot continue without the host.
     pub fn take(&self, host: &str, failure: Box<StepFailure>) -> Result<(), Box<StepFailure>> {
         let mut failed = self.failed();
         let enough = self.policy.most.is_some_and(|most| failed.len() >= most && !failed.contains_key(host));
@@ -45,12 +45,12 @@ impl SkippedHosts {
         Ok(())
     }
 
-    /// Those that have failed, by name, with why.
+    /// Returns the failed hosts, by name, with the reason.
     pub fn reasons(&self) -> BTreeMap<String, String> {
         self.failed().clone()
     }
 
-    /// Places whose scripts know which hosts are left out.
+    /// Returns record paths that tell scripts which hosts are skipped.
     pub fn places<'a>(&self, places: &'a RecordPaths) -> Cow<'a, RecordPaths> {
         let failed = self.failed();
         if self.policy.absent.is_empty() && failed.is_empty() {

@@ -1,4 +1,4 @@
-//! One step on one host: check, bring the bytes, make it hold.
+//! One step on one host: check, transfer files, apply.
 
 use std::time::Duration;
 
@@ -15,12 +15,12 @@ use crate::host::part::script::{
 };
 use crate::host::{Machine, MachineError, Script, Step};
 
-/// How often a step is begun again when the connection is lost under it.
+/// How often a step is attempted if the connection is lost.
 const ATTEMPTS: u32 = 3;
 
 impl Executor {
-    /// Makes a step hold, and tells which parts had to be changed. A lost connection is met by beginning again, since
-    /// what was done by then is found done.
+    /// Applies a step, and returns the changed parts. Restarts the step after a lost connection, which is safe because finished parts are
+    /// detected.
     pub(super) async fn hold(
         &self,
         machine: &dyn Machine,

@@ -1,4 +1,4 @@
-//! The wish to stop: the first Ctrl-C lets what runs finish, the second does not. One wish counts for all runs of a command.
+//! Stop requests: the first Ctrl-C lets running work finish, the second does not. One request applies to all runs of a command.
 
 use std::io;
 use std::process;
@@ -9,27 +9,26 @@ use tokio::sync::watch;
 
 use crate::event::{Event, Events};
 
-/// Shared by all who may ask for a stop and all who must heed it.
+/// Shared between those that request a stop and those that must observe it.
 #[derive(Clone, Debug)]
 pub struct StopSignal {
     level: Arc<watch::Sender<u8>>,
-    /// Wishes that have been heeded already.
+    /// Number of requests that were already handled.
     heeded: u8,
     listens: Arc<AtomicBool>,
 }
 
-/// Exit status of a program that Ctrl-C has ended: 128 and the number of SIGINT, as shells count.
+/// Exit status after Ctrl-C: 128 plus the number of SIGINT, as in shells.
 const INTERRUPTED: i32 = 130;
 
 impl StopSignal {
-    /// One that only [`StopSignal::ask`] sets.
+    /// Creates a signal that only [`StopSignal::ask`] sets.
     pub fn new() -> Self {
         Self { level: Arc::new(watch::Sender::new(0)), heeded: 0, listens: Arc::default() }
     }
 
-    /// Ctrl-C and SIGTERM ask for a stop from now on, and do not end the process by themselves: where there is no run between
-    /// two of them that could heed the second, that one does. However often it is called, each is heard once. Must be called
-    /// inside a tokio runtime.
+    /// Makes Ctrl-C and SIGTERM request a stop instead of ending the process. A second signal still ends it if no run is active to handle
+    /// it. Repeated calls install the handlers only once. Must be called inside a tokio runtime.
     pub fn heed_signals(&self, events: Events) -> io::Result<()> {
         use tokio::signal::unix::{SignalKind, signal};
         if self.listens.load(Ordering::Relaxed) {
@@ -58,18 +57,17 @@ impl StopSignal {
         Ok(())
     }
 
-    /// A run heeds the wish while what is returned lives.
+    /// Subscribes a run to stop requests for the lifetime of the returned receiver.
     pub(super) fn heed(&self) -> watch::Receiver<u8> {
         self.level.subscribe()
     }
 
-    /// Asks for a stop; asked a second time, for one at once.
+    /// Requests a graceful stop. A second call requests an immediate one.
     pub fn ask(&self) {
         self.level.send_modify(|level| *level = level.saturating_add(1));
     }
 
-    /// For a run that tidies up after another one: what has been asked so far was heeded by that one, and what is asked from
-    /// now on is heeded by this one.
+    /// Returns a signal for a cleanup run, which ignores the requests so far and observes only new ones.
     pub fn anew(&self) -> Self {
         Self { heeded: *self.level.borrow(), ..self.clone() }
     }
@@ -79,12 +77,12 @@ impl StopSignal {
         *self.level.borrow() > self.heeded
     }
 
-    /// Returns when no new work should begin.
+    /// Waits until a graceful stop is requested.
     pub async fn soon(&self) {
         self.reached(1).await;
     }
 
-    /// Returns when everything should be dropped.
+    /// Waits until an immediate stop is requested.
     pub async fn at_once(&self) {
         self.reached(2).await;
     }

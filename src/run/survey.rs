@@ -1,4 +1,4 @@
-//! Looks at hosts without changing anything: what would a plan change?
+//! Inspects hosts to find what a plan would change. Changes nothing.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -14,11 +14,11 @@ use crate::host::part::script::{PartVerdict, RecordPaths, ResultMarker, check_sc
 use crate::host::{Machine, MachineError, Part, Script, Step};
 use crate::plan::{OperatorFinding, OperatorWork, PartFinding, Plan, StepPlace, Survey, Task, TaskPlace};
 
-/// How long reading small files may take.
+/// Timeout for reading small files.
 const LOOK_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Checks every step of a plan on its host, and the files that this machine keeps. Steps are looked at as the hosts are now:
-/// what an earlier step would bring about is not there yet, so what needs it counts as a change too. No registry is asked.
+/// Checks every step of a plan on its host, and the files kept on this machine. Steps are checked against the hosts' current state, so a
+/// step that depends on an earlier one's effect also counts as a change. Queries no registry.
 pub async fn survey(
     plan: &Plan,
     machines: &BTreeMap<String, Arc<dyn Machine>>,

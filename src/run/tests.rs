@@ -1,4 +1,4 @@
-//! The executor over local shells that play hosts.
+//! Tests the executor with local shells as hosts.
 
 use std::io::Cursor;
 use std::sync::Arc;
@@ -28,7 +28,7 @@ impl ContentSource for Memory {
     }
 }
 
-/// A host whose connection is lost the first so many times.
+/// A host whose connection is lost a given number of times.
 struct Shaky {
     inner: LocalShell,
     losses: AtomicUsize,
@@ -331,7 +331,7 @@ async fn a_host_without_a_session_is_refused_at_once() {
     assert_eq!(error.to_string(), "the plan cannot be run: it names the host z, which is not connected");
 }
 
-/// Host b fails in the first stage; in the second, a does something for b, something else, and waits for whom it knows.
+/// Host b fails in the first stage. In the second, a runs a step for b, runs another step, and waits for the hosts that it knows.
 fn plan_with_a_weak_host(site: &Site) -> Plan {
     let fails = Part::command("Fail", "false", "false");
     let saw = site.path("saw");

@@ -1,4 +1,4 @@
-//! When the steps of a run began and ended, over all hosts, and which of them the run had to wait for. Pure.
+//! When the steps of a run started and ended across all hosts, and which were on the critical path. Pure.
 
 use std::collections::BTreeMap;
 
@@ -8,7 +8,7 @@ use time::format_description::well_known::Rfc3339;
 
 use super::history::PastRun;
 
-/// Journals have whole seconds.
+/// Journals have a resolution of one second.
 const CLOCK: f64 = 1.0;
 
 /// The steps of one run, in the order in which they began.
@@ -16,7 +16,7 @@ const CLOCK: f64 = 1.0;
 #[serde(rename_all = "camelCase")]
 pub struct Timeline {
     pub run: u32,
-    /// Until the end of the last step.
+    /// Seconds until the end of the last step.
     pub seconds: f64,
     pub steps: Vec<StepTime>,
 }
@@ -29,7 +29,7 @@ pub struct StepTime {
     pub hosts: usize,
     pub began: f64,
     pub ended: f64,
-    /// Whether the run would have ended earlier without this step, as far as its journal tells.
+    /// Whether the step is on the critical path, as far as the journal shows.
     pub decisive: bool,
 }
 
@@ -41,7 +41,7 @@ struct Stretch<'a> {
 }
 
 impl Timeline {
-    /// `None` where the journal does not say when the run began.
+    /// `None` if the journal has no start time.
     pub fn of(run: &PastRun) -> Option<Self> {
         let began = OffsetDateTime::parse(&run.started, &Rfc3339).ok()?;
         let since = |time: &str| Some((OffsetDateTime::parse(time, &Rfc3339).ok()? - began).as_seconds_f64());
@@ -74,7 +74,7 @@ impl Timeline {
     }
 }
 
-/// From the end of the run backwards: before each step, the one that ended last before it began.
+/// Finds the critical path backwards from the end of the run: each step's predecessor is the last one that ended before it started.
 fn decisive(all: &[Stretch]) -> Vec<usize> {
     let mut by_end: Vec<usize> = (0..all.len()).collect();
     by_end.sort_by(|one, other| all[*one].ended.total_cmp(&all[*other].ended));
@@ -135,7 +135,7 @@ mod tests {
     #[test]
     fn a_journal_that_tells_no_times_has_no_timeline() {
         assert_eq!(Timeline::of(&read(1, "")), None);
-        // A clock that was set back meanwhile.
+        // A clock that was set back during the run.
         let timeline =
             Timeline::of(&run(&[("node1", "os", "00:00", 1e300), ("node1", "x", "00:00", f64::MIN_POSITIVE)]));
         assert_eq!(timeline.unwrap().seconds, 0.0);

@@ -1,13 +1,13 @@
-//! Why a step failed, with the end of its output and what can be done about it.
+//! Why a step failed, with the end of its output and hints.
 
 use super::error::StepFailure;
 use crate::host::part::{Content, Part};
 use crate::host::{Machine, MachineError, ScriptOutput, Step};
 use crate::{printable, redact};
 
-/// Why a step does not hold on a host.
+/// Why a step failed on a host.
 pub(super) enum StepTrouble {
-    /// The host cannot be reached, or did not do what was asked.
+    /// The host is unreachable, or did not execute the request.
     Machine(MachineError),
     /// A part of the step failed.
     Step(Box<StepFailure>),
@@ -27,7 +27,7 @@ impl From<StepFailure> for StepTrouble {
     }
 }
 
-/// A script that did not finish.
+/// Builds the failure for a script that did not finish.
 pub(super) fn broken(machine: &dyn Machine, step: &Step, output: &ScriptOutput, reason: &str) -> StepTrouble {
     let mut failure = StepFailure::new(Some(machine.name()), &step.id, &step.title, reason);
     failure.status = Some(output.status);
@@ -35,11 +35,11 @@ pub(super) fn broken(machine: &dyn Machine, step: &Step, output: &ScriptOutput, 
     failure.into()
 }
 
-/// Adds what a person can do about troubles that hosts have words for.
+/// Adds hints for known error messages from hosts.
 pub(super) fn advise(mut failure: StepFailure) -> StepFailure {
     let host = failure.host.clone().unwrap_or_default();
     let cause = failure.source.as_ref().map(ToString::to_string).unwrap_or_default();
-    // Programs write the same errors of the system with a small letter or a capital one.
+    // Tools differ in how they capitalize the same system errors.
     let said = format!("{}\n{cause}", failure.output).to_lowercase();
     let advice = [
         ("no space left on device", format!("Free some space on {host}.")),
@@ -65,8 +65,8 @@ pub(super) fn advise(mut failure: StepFailure) -> StepFailure {
 /// How many lines of output an error shows.
 const SHOWN_LINES: usize = 40;
 
-/// The end of an output without terminal control, without the secrets that the step's files hold, and without what looks like
-/// one: it goes to the terminal, the journal and the site's history.
+/// Returns the end of an output without terminal control sequences, the secrets in the step's files, or anything that looks like a secret.
+/// It goes to the terminal, the journal and the site's history.
 pub(super) fn quoted(step: &Step, output: &str) -> String {
     let lines: Vec<&str> = output.lines().collect();
     let mut text = lines[lines.len().saturating_sub(SHOWN_LINES)..].join("\n");

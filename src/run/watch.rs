@@ -9,7 +9,7 @@ use crate::install::watch::{Watcher, last_errors, script};
 const PAUSE: Duration = Duration::from_secs(5);
 const LIMIT: Duration = Duration::from_secs(60);
 
-/// Returns only when a component is broken. A look without an answer proves nothing, and the step has its own time limit.
+/// Returns only when a component is broken. A check without a response proves nothing, and the step has its own timeout.
 pub(super) async fn broken_component(machine: &dyn Machine, step: &Step, left_out: &str) -> StepFailure {
     let Some(watch) = step.watch else { return std::future::pending().await };
     let (look, mut watcher) = (Script::calling(&script(watch), LIMIT), Watcher::default());

@@ -3,25 +3,24 @@
 
 use std::io::{self, BufRead, BufReader, Read};
 
-/// More entries than this are no layer.
+/// Maximum number of entries in a layer.
 const MOST_ENTRIES: u64 = 4_000_000;
 
-/// No path is longer; longer ones are cut by no extension that is read here.
+/// Maximum length of a path. The extensions that are read here never truncate a longer one.
 const LONGEST_PATH: u64 = 64 << 10;
 
-/// No extended header is larger; those of Go's archive/tar end at 1 MiB as well.
+/// Maximum size of an extended header. Go's archive/tar also stops at 1 MiB.
 const LARGEST_EXTENSION: u64 = 1 << 20;
 
 const BLOCK: usize = 512;
 
-/// What an entry is.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TarEntryKind {
     File,
     /// Another name of the file at this path.
     HardLink(String),
     Folder,
-    /// A symbolic link, a device, a file with holes: nothing whose content could be read in passing.
+    /// A symbolic link, a device or a sparse file: its content cannot be read while streaming.
     Other,
 }
 
@@ -33,7 +32,7 @@ pub struct TarEntry {
     pub kind: TarEntryKind,
 }
 
-/// Why a tar was not walked to its end.
+/// Why a tar could not be read to its end.
 #[derive(Debug, thiserror::Error)]
 pub enum ArchiveError {
     #[error("it cannot be read: {0}")]
@@ -48,7 +47,7 @@ fn shape(what: &'static str) -> ArchiveError {
     ArchiveError::Shape { what }
 }
 
-/// What extended headers say of the next entry.
+/// The values that extended headers set for the next entry.
 #[derive(Default)]
 struct ExtendedHeader {
     path: Option<String>,
@@ -56,8 +55,8 @@ struct ExtendedHeader {
     size: Option<u64>,
 }
 
-/// Calls `visit` with every entry and its content; what `visit` leaves of a content is passed over. Entries whose path
-/// leaves the root are left out: no runtime would unpack them.
+/// Calls `visit` with every entry and its content, and skips any content that `visit` does not read. Omits entries whose path escapes the
+/// root, because no runtime would unpack them.
 pub fn walk(source: impl Read, visit: &mut dyn FnMut(&TarEntry, &mut dyn BufRead)) -> Result<(), ArchiveError> {
     let mut source = BufReader::with_capacity(128 << 10, source);
     let mut said = ExtendedHeader::default();
@@ -74,7 +73,7 @@ pub fn walk(source: impl Read, visit: &mut dyn FnMut(&TarEntry, &mut dyn BufRead
             continue;
         }
         let ExtendedHeader { path, link, size } = std::mem::take(&mut said);
-        // Links, directories and devices have no content, whatever size they name.
+        // Links, directories and devices have no content, whatever size they declare.
         let size = if matches!(kind, b'1'..=b'6') { 0 } else { size.unwrap_or(own) };
         if kind == b'S' {
             holes(&mut source, &header)?;
@@ -102,7 +101,7 @@ fn padding(size: u64) -> u64 {
     (BLOCK as u64 - size % BLOCK as u64) % BLOCK as u64
 }
 
-/// Reads an extended header; what is not needed is passed over.
+/// Reads an extended header, skipping unneeded fields.
 fn extension(source: &mut impl BufRead, kind: u8, size: u64, said: &mut ExtendedHeader) -> Result<(), ArchiveError> {
     let most = if kind == b'x' { LARGEST_EXTENSION } else { LONGEST_PATH };
     if size > most {
@@ -140,7 +139,7 @@ fn records(mut bytes: &[u8], said: &mut ExtendedHeader) -> Result<(), ArchiveErr
     Ok(())
 }
 
-/// Passes over the map of holes of a sparse file of GNU tar, which may go on in further blocks.
+/// Skips the sparse map of a GNU tar sparse file, which may continue in further blocks.
 fn holes(source: &mut impl BufRead, header: &[u8; BLOCK]) -> Result<(), ArchiveError> {
     let mut more = header[482] != 0;
     while more {
@@ -153,14 +152,14 @@ fn holes(source: &mut impl BufRead, header: &[u8; BLOCK]) -> Result<(), ArchiveE
     Ok(())
 }
 
-/// The sum over the header, with spaces in place of the sum itself.
+/// Verifies the header checksum, which is computed with spaces in place of the checksum field.
 fn check(header: &[u8; BLOCK]) -> Result<(), ArchiveError> {
     let bytes = header.iter().enumerate();
     let sum: u64 = bytes.map(|(at, byte)| if (148..156).contains(&at) { 32 } else { u64::from(*byte) }).sum();
     if number(&header[148..156]) == Some(sum) { Ok(()) } else { Err(shape("a header has another checksum")) }
 }
 
-/// A number in octal digits, or, where the first bit is set, in base 256.
+/// Parses a number: octal, or base 256 if the first bit is set.
 fn number(field: &[u8]) -> Option<u64> {
     let (first, rest) = field.split_first()?;
     if first & 0x80 != 0 {
@@ -172,19 +171,19 @@ fn number(field: &[u8]) -> Option<u64> {
     if text.is_empty() { Some(0) } else { u64::from_str_radix(text, 8).ok() }
 }
 
-/// A text that ends at its first zero.
+/// Reads a NUL-terminated string.
 fn field(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes.split(|byte| *byte == 0).next().unwrap_or_default()).into_owned()
 }
 
-/// The name of a header, with ustar's prefix. GNU tar has other things in the prefix's place.
+/// Returns a header's name, with the ustar prefix. GNU tar uses the prefix field for other data.
 fn name(header: &[u8; BLOCK]) -> String {
     let name = field(&header[..100]);
     let prefix = field(&header[345..500]);
     if &header[257..263] == b"ustar\0" && !prefix.is_empty() { format!("{prefix}/{name}") } else { name }
 }
 
-/// A path from the root, or `None` where it leaves the root.
+/// Returns the path relative to the root, or `None` if it escapes the root.
 fn relative(path: &str) -> Option<String> {
     let parts: Vec<&str> = path.split('/').filter(|part| !part.is_empty() && *part != ".").collect();
     (!parts.contains(&"..")).then(|| parts.join("/"))

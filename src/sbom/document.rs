@@ -1,8 +1,8 @@
-//! A bill of materials as CycloneDX 1.6 (ECMA-424), in JSON.
+//! An SBOM in CycloneDX 1.6 (ECMA-424) JSON.
 //!
-//! Every thing is listed once; `dependencies` says what is in what: the bundle holds components, images, charts and
-//! files, an image holds its platforms, a platform holds its operating system and its packages. There is no time and no
-//! chance in it: the same inventory and the same layers give the same bytes.
+//! Every item is listed once, and `dependencies` records containment: the bundle contains components, images, charts and files; an image
+//! contains its platforms; a platform contains its operating system and packages. There are no timestamps or random values, so the same
+//! inventory and layers give the same bytes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -26,10 +26,10 @@ const BUNDLE: &str = "bundle";
 /// For each package type, only this many unread files of an image are named.
 const MOST_UNREAD: usize = 20;
 
-/// What is in a bundle, and, where its layers were read, what is in its images.
+/// Lists the contents of a bundle and, if its layers were scanned, of its images.
 ///
-/// The entry at [`super::PATH`] is left out of account, so that a bill of materials is the same whether the inventory
-/// lists one already or not; and so are marks of absence: a delta bundle has that of the whole.
+/// Ignores the entry at [`super::PATH`], so the SBOM is the same whether or not the inventory already lists one. Also ignores absence
+/// marks, so a delta bundle has the SBOM of the full bundle.
 pub fn document(inventory: &Inventory, scans: Option<&Scans>) -> Result<Vec<u8>, serde_json::Error> {
     let mut inventory = inventory.whole();
     inventory.files.retain(|file| file.entry.path != super::PATH);
@@ -63,7 +63,7 @@ pub fn document(inventory: &Inventory, scans: Option<&Scans>) -> Result<Vec<u8>,
     Ok(bytes)
 }
 
-/// A UUID of version 8, whose bits its maker chooses (RFC 9562, section 5.8): here those of the inventory's digest.
+/// Builds a version 8 (custom) UUID from the inventory's digest (RFC 9562, section 5.8).
 fn serial_number(digest: &Digest) -> String {
     let hex = digest.hex();
     let part = |from: usize, to: usize| hex.get(from..to).unwrap_or_default();
@@ -144,7 +144,7 @@ impl BillLists<'_> {
         let types: BTreeSet<&str> = image.artifacts.iter().map(|one| one.artifact_type.as_str()).collect();
         properties.extend(types.into_iter().map(|artifact_type| property("kk:artifactType", artifact_type)));
         let value = json!({
-            // What runs on no platform is no container: a chart, a database, a signature.
+            // An artifact without a platform is not a container: a chart, a database, a signature.
             "type": if image.platforms.is_empty() { "data" } else { "container" },
             "name": repository,
             "version": if tag.is_empty() { image.digest.to_string() } else { tag.to_owned() },
@@ -195,7 +195,7 @@ impl BillLists<'_> {
             let own = holder["properties"].as_array().cloned().unwrap_or_default();
             holder["properties"] = own.into_iter().chain(coverage_of(installed)).collect();
         }
-        // An image may say anything of itself, and others print what a bill of materials says.
+        // Image content is untrusted, and other tools print what an SBOM contains.
         let shown = |text: &str| printable::value(text);
         if let Some(release) = &installed.release {
             let mut value = json!({"type": "operating-system", "name": shown(&release.id)});
@@ -231,7 +231,7 @@ impl BillLists<'_> {
         }
     }
 
-    /// Adds a thing that is in another. Of two under one reference the first is kept: they are the same.
+    /// Adds an item to its container. If a reference is added twice, the first is kept, because both are the same.
     fn add(&mut self, holder: &str, reference: &str, mut value: Value) {
         if let Value::Object(fields) = &mut value {
             fields.insert("bom-ref".into(), reference.into());
@@ -260,10 +260,10 @@ fn coverage_of(installed: &ImagePackages) -> Vec<Value> {
     properties
 }
 
-/// What a URL cannot contain, besides all that is not ASCII.
+/// Characters that a URL cannot contain, besides non-ASCII ones.
 const NOT_IN_URLS: &AsciiSet = &CONTROLS.add(b' ').add(b'"').add(b'<').add(b'>');
 
-/// A thing that is an entry of the bundle.
+/// Builds the component for a bundle entry.
 fn downloaded(entry: &Entry, kind: &str, name: &str, version: &str, source: &str) -> Value {
     let mut value = json!({
         "type": kind,

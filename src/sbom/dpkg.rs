@@ -6,8 +6,8 @@ use std::io::BufRead;
 use super::lines;
 use super::package::{DatabaseError, Family, Package, PackageList, text};
 
-/// The installed packages of a file, sorted. One that was removed and left its configuration is not installed; where a
-/// file names no state at all, its packages are.
+/// Returns the installed packages of a file, sorted. A removed package that left its configuration does not count. Without a status field,
+/// a package counts as installed.
 pub fn read(source: impl BufRead) -> Result<Vec<Package>, DatabaseError> {
     let mut list = PackageList::default();
     let mut package = Package::unknown(Family::Deb);
@@ -20,7 +20,7 @@ pub fn read(source: impl BufRead) -> Result<Vec<Package>, DatabaseError> {
         if line.is_empty() {
             return next(&mut package, &mut installed);
         }
-        // Lines that begin with a space continue a field, and none of those that matter here has any.
+        // Lines that begin with a space continue a field. None of the fields read here has continuation lines.
         let Some(colon) = line.iter().position(|byte| *byte == b':') else { return Ok(()) };
         let (field, value) = (&line[..colon], &line[colon + 1..]);
         match field.to_ascii_lowercase().as_slice() {

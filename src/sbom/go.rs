@@ -64,7 +64,7 @@ fn build_info(binary: &mut dyn Read) -> Result<Option<(String, String)>, GoError
         if stream.by_ref().take(CHUNK).read_to_end(&mut chunk)? == 0 {
             break;
         }
-        // The pointer size tells the header from a copy of the magic in a binary that itself reads build information.
+        // The pointer size distinguishes the header from a copy of the magic in a binary that itself reads build information.
         let is_header = |block: &[u8]| block.starts_with(MAGIC) && matches!(block.get(MAGIC.len()), Some(4 | 8));
         if let Some(index) = chunk.chunks(16).position(is_header) {
             return decode(&mut chunk[index * 16..].chain(stream)).map(Some);

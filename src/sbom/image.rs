@@ -1,4 +1,4 @@
-//! Layers upon each other, as a runtime stacks them (image specification, layer.md, "Applying Changesets").
+//! Stacks layers as a container runtime does (image specification, layer.md, "Applying Changesets").
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,7 +10,7 @@ use super::release::OsRelease;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ImagePackages {
     pub release: Option<OsRelease>,
-    /// Sorted, each once.
+    /// Sorted, without duplicates.
     pub packages: Vec<Package>,
     /// What was not read, and why.
     pub unread: BTreeSet<Unread>,
@@ -87,7 +87,7 @@ pub fn stack<'a>(layers: impl Iterator<Item = (String, &'a LayerScan)>) -> Image
     out
 }
 
-/// Whether a layer leaves nothing of lower layers at this path.
+/// Whether a layer hides everything of lower layers at this path.
 fn covers(layer: &LayerScan, path: &str) -> bool {
     let mut folders = path.match_indices('/').map(|(at, _)| &path[..at]);
     layer.hidden.contains(path)

@@ -16,7 +16,7 @@ const MOST_ENTRIES: u64 = 2_000_000;
 /// Nested content may be this many times the size of the outermost archive, plus [`ALLOWANCE`].
 const EXPANSION: u64 = 20;
 const ALLOWANCE: u64 = 16 << 20;
-/// Of a manifest or a `pom.properties`, only this many bytes are read.
+/// Maximum number of bytes read from a manifest or a `pom.properties`.
 const LARGEST_METADATA: u64 = 1 << 20;
 const MOST_NAMESPACES: usize = 1000;
 /// Larger archives go to a temporary file.

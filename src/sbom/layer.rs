@@ -11,34 +11,34 @@ use super::package::{DatabaseError, Family, Findings, Package};
 use super::release::OsRelease;
 use super::{apk, dpkg, go, java, release, rpm, scripts, zip};
 
-/// Raised whenever a scan finds more than before. Results of other revisions do not count as complete.
+/// Incremented whenever a scan finds more than before. Results of other revisions do not count as complete.
 pub const REVISION: u32 = 4;
 
-/// No layer is decompressed further than this many bytes.
+/// Maximum decompressed size of a layer, in bytes.
 pub const LARGEST_LAYER: u64 = 64 << 30;
 
-/// No database is larger than this many bytes.
+/// Maximum size of a package database, in bytes.
 const LARGEST_DATABASE: u64 = 512 << 20;
 
-/// No file of `status.d` and no os-release is larger than this many bytes.
+/// Maximum size of a `status.d` file or an os-release, in bytes.
 const LARGEST_NOTE: u64 = 1 << 20;
 
-/// No frame of zstd may ask for more memory than 2 to this power bytes; `zstd -19` asks for 8 MiB.
+/// Log2 of the maximum zstd window size in bytes. `zstd -19` needs 8 MiB.
 const ZSTD_WINDOW: u32 = 25;
 
-/// Packages, and files that matter, that are kept of one layer: they bound the memory that it takes.
+/// Maximum number of packages and relevant files kept per layer, which bounds memory use.
 const HEAVIEST: usize = 60_000;
 
-/// Where distroless images keep a file for each package of Debian.
+/// Where distroless images keep one file per Debian package.
 const NOTES: &str = "var/lib/dpkg/status.d";
 
-/// What a layer marks as removed begins with this (image specification, layer.md, "Whiteouts").
+/// The prefix of files that mark a removal (image specification, layer.md, "Whiteouts").
 const WHITEOUT: &str = ".wh.";
 
-/// In a directory that hides all that lower layers have in it.
+/// The file that marks a directory as hiding all its content in lower layers.
 const OPAQUE: &str = ".wh..wh..opq";
 
-/// What lies at a path that matters.
+/// The kind of file at a known path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum KnownPath {
     Release,
@@ -60,7 +60,7 @@ const BERKELEY: KnownPath =
 const NDB: KnownPath = KnownPath::Unread(Family::Rpm, "a database of rpm in the format ndb, which is not read");
 const JOURNAL: KnownPath = KnownPath::Unread(Family::Rpm, "a journal of rpm's database, whose changes are not read");
 
-/// Files that are known by the end of their path.
+/// Files that are recognized by their path suffix.
 const SUFFIXES: [(&str, KnownPath); 7] = [
     (".egg", KnownPath::Unread(Family::Pypi, "zipped eggs are not read")),
     (".asar", KnownPath::Unread(Family::Npm, "asar archives are not read")),
@@ -71,7 +71,7 @@ const SUFFIXES: [(&str, KnownPath); 7] = [
     ("/Meta/package.rds", KnownPath::Other("cran")),
 ];
 
-/// Files that matter. New releases of Alpine and of rpm's distributions have theirs below usr.
+/// Files at fixed paths. Newer releases of Alpine and of rpm distributions keep theirs below usr.
 const PLACES: [(&str, KnownPath); 15] = [
     ("etc/os-release", KnownPath::Release),
     ("usr/lib/os-release", KnownPath::Release),
@@ -94,7 +94,7 @@ fn place(path: &str) -> Option<KnownPath> {
     if let Some((folder, name)) = path.rsplit_once('/')
         && folder == NOTES
     {
-        // Beside each package's file lies one with the checksums of its files.
+        // Next to each package's file is one with the checksums of its files.
         return (!name.ends_with(".md5sums")).then_some(KnownPath::DpkgNote);
     }
     let listed = PLACES.iter().find(|(own, _)| *own == path).map(|(_, place)| *place);
@@ -106,7 +106,7 @@ fn place(path: &str) -> Option<KnownPath> {
         .or_else(|| has(KnownPath::Node, scripts::is_node))
 }
 
-/// Whether a path that matters is this one, or is below it.
+/// Whether a known path equals this one, or is below it.
 fn matters_below(path: &str) -> bool {
     let below = |own: &str| own == path || own.strip_prefix(path).is_some_and(|rest| rest.starts_with('/'));
     PLACES.iter().any(|(own, _)| below(own)) || below(NOTES) || place(path).is_some()
@@ -123,22 +123,22 @@ pub enum LayerFile {
     Findings(Findings),
     /// Shows that there are packages of this type, which `kk` does not catalog.
     Other(String),
-    /// Why it was not read. It may have packages of any type.
+    /// Why the file was not read. It may have packages of any type.
     Unread(String),
-    /// A file that says nothing, and hides one of a lower layer.
+    /// A file without information, which hides one in a lower layer.
     Nothing,
 }
 
-/// What a layer says. Follows from its bytes alone.
+/// The result of scanning a layer. Depends only on the layer's bytes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct LayerScan {
     /// See [`REVISION`]. Earlier releases of `kk` did not record it.
     #[serde(default)]
     pub revision: u32,
-    /// Paths at and below which nothing of lower layers is left.
+    /// Paths at and below which lower layers are hidden.
     pub hidden: BTreeSet<String>,
-    /// Directories in which nothing of lower layers is left.
+    /// Directories whose content in lower layers is hidden.
     pub emptied: BTreeSet<String>,
     /// By path.
     pub found: BTreeMap<String, LayerFile>,
@@ -200,7 +200,7 @@ fn is_tar(head: &[u8]) -> bool {
     head.get(257..262) == Some(b"ustar")
 }
 
-/// Recognizes what a file of a bundle has for later installation and what is not unpacked here, such as the images of Harbor.
+/// Recognizes nested archives that a bundle file has for later installation and that are not unpacked here, such as Harbor's images.
 fn packed(path: &str, head: &[u8]) -> Option<LayerFile> {
     const COMPRESSED: [&[u8]; 5] = [b"\x1f\x8b", b"\x28\xb5\x2f\xfd", b"\xfd7zXZ", b"BZh", b"7z\xbc\xaf"];
     let host_package = |family| Some(LayerFile::Findings(Findings::failed(family, &"packages for hosts are not read")));
@@ -227,7 +227,7 @@ fn walk(tar: impl Read, visit: &mut dyn FnMut(&TarEntry, &mut dyn BufRead)) -> R
     archive::walk(BoundedReader { source: tar, left: LARGEST_LAYER }, visit).map_err(|error| error.to_string())
 }
 
-/// Layers name their compression at the end of their media type (image specification, layer.md; Docker's schema 2).
+/// The suffix of a layer's media type names its compression (image specification, layer.md; Docker's schema 2).
 fn decompressed<'a>(layer: impl Read + 'a, media_type: &str) -> Result<Box<dyn Read + 'a>, String> {
     let is_layer = media_type.contains(".layer.") || media_type.contains(".rootfs.");
     let kind = media_type.rsplit(['.', '+']).next().unwrap_or_default();
@@ -244,7 +244,7 @@ fn decompressed<'a>(layer: impl Read + 'a, media_type: &str) -> Result<Box<dyn R
     }
 }
 
-/// Ends with an error after as many bytes.
+/// A reader that fails after a maximum number of bytes.
 struct BoundedReader<R> {
     source: R,
     left: u64,
@@ -261,7 +261,7 @@ impl<R: Read> Read for BoundedReader<R> {
     }
 }
 
-/// Gathers what a walk meets.
+/// Collects the findings of a walk.
 #[derive(Default)]
 struct Gathering {
     scan: LayerScan,
@@ -305,7 +305,7 @@ impl Gathering {
                     found.unwrap_or_else(|| LayerFile::Unread("it is a link to another file".into())),
                 );
             }
-            // A symbolic link points to another of the places, or to nothing that would be looked for.
+            // A symbolic link points to another known path, or to nothing relevant.
             (Some(_), TarEntryKind::Other) => self.put(&entry.path, LayerFile::Nothing),
             (None, kind) => {
                 let found = match kind {
@@ -387,7 +387,7 @@ fn read(place: KnownPath, path: &str, content: &mut dyn BufRead) -> Result<Layer
         }
         KnownPath::Rpm => {
             let mut content = content.take(LARGEST_DATABASE);
-            // A file without a name, so that the pages can be read at random and nothing is left behind.
+            // An anonymous temporary file allows random access to the pages, and leaves nothing behind.
             let mut file = tempfile::tempfile()?;
             io::copy(&mut content, &mut file)?;
             file.flush()?;

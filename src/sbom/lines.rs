@@ -1,11 +1,11 @@
-//! Lines of a file that may be hostile.
+//! Reads the lines of an untrusted file.
 
 use std::io::{self, BufRead};
 
-/// Of a longer line the rest is passed over.
+/// Longer lines are truncated.
 const LONGEST: usize = 64 << 10;
 
-/// Calls `each` with every line, without its end.
+/// Calls `each` with every line, without its line ending.
 pub(super) fn each<E: From<io::Error>>(
     mut source: impl BufRead,
     mut each: impl FnMut(&[u8]) -> Result<(), E>,

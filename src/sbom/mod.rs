@@ -35,10 +35,10 @@ pub use layer::LayerScan;
 pub use package::{Family, Package};
 pub use scan::{MissingContent, Scanner, Scans};
 
-/// Where the bill of materials is in a bundle.
+/// The path of the SBOM in a bundle.
 pub const PATH: &str = "sbom.cdx.json";
 
-/// How much a bill of materials tells.
+/// The level of detail of an SBOM.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Depth {
     /// What the inventory lists.

@@ -35,7 +35,7 @@ const MODULES: [(&[&str], &[&str]); 16] = [
     (&["coredns"], &["github.com/coredns/coredns"]),
 ];
 
-/// Returns the modules that a component or an image of this name and version is built from. A floating tag gives none.
+/// Returns the modules that a component or an image of this name and version is built from. Empty for a floating tag.
 pub fn of(name: &str, version: &str) -> Vec<Package> {
     let name = name.rsplit('/').next().unwrap_or_default();
     let Some((_, paths)) = MODULES.iter().find(|(names, _)| names.contains(&name)) else { return Vec::new() };

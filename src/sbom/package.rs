@@ -1,10 +1,10 @@
-//! One installed package, in the words of whichever database it was found in.
+//! An installed package, with the values of the database that it was found in.
 
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-/// Which package manager keeps it.
+/// The package manager that a package belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Family {
@@ -58,37 +58,37 @@ impl Findings {
     }
 }
 
-/// An installed package. What a database does not say is empty.
+/// An installed package. Fields that its database lacks are empty.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Package {
     pub family: Family,
     pub name: String,
-    /// Whole, as the package manager compares it; of rpm without its epoch.
+    /// The full version, as the package manager compares it. For rpm, without the epoch.
     pub version: String,
     /// As the database names it: `amd64`, `x86_64`, `all`, `noarch`.
     pub arch: String,
-    /// Of rpm, where it is not zero.
+    /// The rpm epoch, if it is not zero.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub epoch: Option<u32>,
     /// The source package: `name`, `name@version` if the versions differ, or the file name of a source RPM.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub source: String,
-    /// As the database words it.
+    /// As written in the database.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub license: String,
-    /// The group of a Java package, the scope of one of Node.js.
+    /// The group of a Java package, or the scope of a Node.js package.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub group: String,
 }
 
-/// No database of packages has more than this many.
+/// Maximum number of packages in one database.
 pub const MOST_PACKAGES: usize = 50_000;
 
-/// No text of a package is longer than this many characters.
+/// Maximum length of a package field, in characters.
 const LONGEST_TEXT: usize = 512;
 
 impl Package {
-    /// One of which nothing is known yet.
+    /// Returns a package with all fields empty.
     pub(super) fn unknown(family: Family) -> Self {
         let empty = String::new;
         let (name, version, arch, source, license, group) = (empty(), empty(), empty(), empty(), empty(), empty());
@@ -101,7 +101,7 @@ impl Package {
     }
 }
 
-/// A text of a database: without control characters, which no name has, and not endless.
+/// Converts a database field to text: truncated, and without control characters, which no name has.
 pub(super) fn text(bytes: &[u8]) -> String {
     let bytes = bytes.get(..4 * LONGEST_TEXT).unwrap_or(bytes);
     let text = String::from_utf8_lossy(bytes);
@@ -119,12 +119,12 @@ pub enum DatabaseError {
     Shape { what: &'static str },
 }
 
-/// Packages, as many as there may be.
+/// A list of at most [`MOST_PACKAGES`] packages.
 #[derive(Default)]
 pub(super) struct PackageList(Vec<Package>);
 
 impl PackageList {
-    /// Adds a package of which enough is known.
+    /// Adds a package, unless it has no name.
     pub(super) fn add(&mut self, package: Package) -> Result<(), DatabaseError> {
         if !package.is_known() {
             return Ok(());
@@ -136,7 +136,7 @@ impl PackageList {
         Ok(())
     }
 
-    /// Sorted, each once.
+    /// Returns the packages, sorted and deduplicated.
     pub(super) fn finish(mut self) -> Vec<Package> {
         self.0.sort();
         self.0.dedup();

@@ -20,11 +20,11 @@ pub fn of_package(package: &Package, release: Option<&OsRelease>) -> String {
             return purl(kind, namespace, name, package.version.trim_start_matches("go"), &[]);
         }
     }
-    // Names of rpm keep their case, the others have none.
+    // rpm names are case-sensitive; the others are not.
     let name = if package.family == Family::Rpm { package.name.clone() } else { package.name.to_lowercase() };
     let distro = release.map(OsRelease::distro).unwrap_or_default();
     let epoch = package.epoch.map(|epoch| epoch.to_string()).unwrap_or_default();
-    // An rpm's source is the name of a file; of the others it is that of a package.
+    // An rpm's source is a file name; for the others it is a package name.
     let source = if package.source == package.name { "" } else { package.source.as_str() };
     let upstream = if package.family == Family::Rpm { &package.source } else { source };
     let qualifiers = [("arch", package.arch.as_str()), ("distro", &distro), ("epoch", &epoch), ("upstream", upstream)];
@@ -32,14 +32,14 @@ pub fn of_package(package: &Package, release: Option<&OsRelease>) -> String {
     purl(kind, namespace, &name, &package.version, &qualifiers)
 }
 
-/// Of an image, or of one of its platforms, in a repository such as `registry.k8s.io/pause`.
+/// Returns the package URL of an image or one of its platforms, in a repository such as `registry.k8s.io/pause`.
 pub fn of_image(repository: &str, digest: &Digest, tag: &str, arch: &str) -> String {
     let name = repository.rsplit('/').next().unwrap_or_default().to_lowercase();
     let qualifiers = [("arch", arch), ("repository_url", repository), ("tag", tag)];
     purl("oci", "", &name, &digest.to_string(), &qualifiers)
 }
 
-/// Of what comes from no package manager.
+/// Returns the package URL of a download that comes from no package manager.
 pub fn of_download(name: &str, version: &str, source: &str, sha256: &Digest) -> String {
     let url = if source.starts_with("http://") || source.starts_with("https://") { source } else { "" };
     purl("generic", "", name, version, &[("checksum", &sha256.to_string()), ("download_url", url)])

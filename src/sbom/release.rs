@@ -1,4 +1,4 @@
-//! Which operating system an image was made of: `os-release` (os-release(5)).
+//! Identifies an image's operating system from `os-release` (os-release(5)).
 
 use std::io::BufRead;
 
@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 use super::lines;
 use super::package::{DatabaseError, Family, text};
 
-/// What an image says of its operating system.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct OsRelease {
     /// `ID`: `debian`, `alpine`, `rhel`.
@@ -19,7 +18,7 @@ pub struct OsRelease {
 }
 
 impl OsRelease {
-    /// The word for it in package URLs: `debian-12`.
+    /// Returns the `distro` qualifier for package URLs: `debian-12`.
     pub fn distro(&self) -> String {
         if self.version.is_empty() { self.id.clone() } else { format!("{}-{}", self.id, self.version) }
     }
@@ -51,7 +50,7 @@ pub fn family_of(id: &str) -> Option<Family> {
     }
 }
 
-/// Reads an os-release file; `None` where it names no system.
+/// Parses an os-release file. `None` if it names no system.
 pub fn read(source: impl BufRead) -> Result<Option<OsRelease>, DatabaseError> {
     let mut release = OsRelease::default();
     lines::each(source, |line| {
@@ -68,7 +67,7 @@ pub fn read(source: impl BufRead) -> Result<Option<OsRelease>, DatabaseError> {
     Ok((!release.id.is_empty()).then_some(release))
 }
 
-/// Values are quoted as a shell does; none of those read here has anything to escape.
+/// Removes shell quotes. None of the values read here contains escapes.
 fn unquoted(value: &str) -> String {
     let quoted = |mark: char| value.strip_prefix(mark)?.strip_suffix(mark);
     quoted('"').or_else(|| quoted('\'')).unwrap_or(value).to_owned()

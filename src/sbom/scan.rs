@@ -13,25 +13,25 @@ use crate::digest::Digest;
 use crate::disk::{self, DocumentKind, FileAccess};
 use crate::event::{Event, Events};
 
-/// More threads than this are not fed by one disk.
+/// One disk cannot keep more threads busy.
 const MOST_THREADS: usize = 16;
 
 /// Scans of layers and files, by digest.
 pub type Scans = BTreeMap<Digest, LayerScan>;
 
-/// Gives the bytes of a layer.
+/// Opens a layer.
 pub type OpenLayer<'a> = dyn Fn(&Digest) -> io::Result<Box<dyn Read + Send>> + Sync + 'a;
 
-/// Reads layers.
+/// Scans layers.
 pub struct Scanner<'a> {
     pub open: &'a OpenLayer<'a>,
-    /// Where what layers say is kept, if anywhere.
+    /// The cache directory for scan results, if any.
     pub kept: Option<PathBuf>,
     pub missing: MissingContent,
     pub events: &'a Events,
 }
 
-/// What a scan does if content is not found, as that of a delta bundle's base.
+/// What a scan does if content is missing, such as that of a delta bundle's base.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MissingContent {
     /// A layer is an error. A file is skipped, because an export did not need the files of its base in earlier releases.
@@ -46,7 +46,7 @@ impl MissingContent {
     }
 }
 
-/// Whether it is known what a layer says, by what an earlier scan kept in this directory.
+/// Whether this cache directory has a scan result for the layer.
 pub fn is_kept(folder: &Path, layer: &Digest) -> bool {
     note(folder, layer).is_file()
 }
@@ -64,8 +64,7 @@ struct Job<'a> {
 }
 
 impl Scanner<'_> {
-    /// Reads every layer of every image. A layer that cannot be opened is an error; one that makes no sense says so
-    /// in its scan.
+    /// Scans every layer of every image. Fails if a layer cannot be opened. An invalid layer is only recorded in its scan.
     pub fn scan(&self, inventory: &Inventory) -> io::Result<Scans> {
         let mut scans = Scans::new();
         let mut jobs = Vec::new();
@@ -75,7 +74,7 @@ impl Scanner<'_> {
                 None => jobs.push(job),
             }
         }
-        // The largest first, so that no long one is left over at the end.
+        // Largest first, so that no long job is left for the end.
         jobs.sort_by_key(|job| std::cmp::Reverse(job.size));
         self.events.emit(Event::BytesTotal { total: jobs.iter().fold(0, |sum, job| sum.saturating_add(job.size)) });
         let threads = std::thread::available_parallelism().map_or(1, |count| count.get()).min(MOST_THREADS);
@@ -124,7 +123,7 @@ impl Scanner<'_> {
         serde_json::from_slice(&disk::read(&self.note(digest)?, DocumentKind::Scan).ok()?).ok()
     }
 
-    /// Best effort: without the note the layer is read again.
+    /// Caches a scan result. Best effort: without it, the layer is scanned again.
     fn keep(&self, digest: &Digest, scan: &LayerScan) {
         let write = |path: &Path| {
             disk::own_folder(path.parent()?, FileAccess::Readable).ok()?;
@@ -156,7 +155,7 @@ fn locked<T>(mutex: &Mutex<T>) -> std::sync::MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(|poisoned| poisoned.into_inner())
 }
 
-/// Tells of progress, and keeps an error of the source apart from those of its content.
+/// Reports progress, and keeps read errors of the source separate from errors in its content.
 struct Counted<'a> {
     source: Box<dyn Read + Send>,
     events: &'a Events,

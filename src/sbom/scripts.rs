@@ -1,4 +1,4 @@
-//! Packages of Python and of Node.js, which lie unpacked in an image, each with a note of its name and version.
+//! Python and Node.js packages. They are unpacked in an image, each with a metadata file that has its name and version.
 
 use std::io::{self, BufRead, Read};
 
@@ -7,10 +7,10 @@ use serde::Deserialize;
 use super::lines;
 use super::package::{DatabaseError, Family, Package, text};
 
-/// No note is larger than this many bytes.
+/// Maximum size of a metadata file, in bytes.
 const LARGEST: u64 = 4 << 20;
 
-/// Whether a path is the note of an installed Python package (PyPA, "Core metadata specifications").
+/// Whether a path is the metadata file of an installed Python package (PyPA, "Core metadata specifications").
 pub fn is_python(path: &str) -> bool {
     let ends = |file: &str, folder: &str| {
         path.strip_suffix(file).and_then(|rest| rest.rsplit('/').next()).is_some_and(|name| name.ends_with(folder))
@@ -39,7 +39,7 @@ pub fn read_python(content: &mut dyn BufRead) -> Result<Vec<Package>, DatabaseEr
     let mut package = Package::unknown(Family::Pypi);
     let mut in_header = true;
     lines::each(io::BufReader::new(content.take(LARGEST)), |line| {
-        // The description stands behind the first empty line.
+        // The description follows the first empty line.
         in_header &= !line.is_empty();
         match line {
             [b'N', b'a', b'm', b'e', b':', value @ ..] if in_header => package.name = text(value),

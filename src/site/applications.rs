@@ -1,5 +1,5 @@
-//! A copy of what the ledgers say about bundles, for commands that do not connect: `applications.json` has those of each deployed
-//! application, the running one last; `application-images.json` has every bundle whose images a rollback or a kept volume can need.
+//! A local copy of the ledgers' bundle records, for commands that do not connect. `applications.json` has the bundles of each deployed
+//! application, the running one last. `application-images.json` has every bundle whose images a rollback or a kept volume can need.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -19,7 +19,7 @@ use crate::trust::receipt::DeliveryState;
 
 const FILE: &str = "applications.json";
 const IMAGES: &str = "application-images.json";
-/// The registries that nodes mirror only for applications, so that later nodes do too.
+/// Records the registries that nodes mirror only for applications, so that nodes added later do too.
 const REGISTRIES: &str = "application-registries.json";
 /// The directory with the files and charts of deployed versions, for `kk app set`.
 const SOURCES: &str = "application-sources";
@@ -29,7 +29,7 @@ fn source_file(name: &str, bundle: &Digest) -> String {
 }
 
 impl Site {
-    /// Keeps the inventory of a bundle that is about to be deployed.
+    /// Stores the inventory of a bundle that is about to be deployed.
     pub fn keep_application_inventory(&self, inventory: &Inventory) -> Result<(), JobError> {
         let (delivery, json) = self.delivery(inventory, None, DeliveryState::Imported, &[])?;
         self.keep_brought(&json, &delivery.digest)
@@ -47,7 +47,7 @@ impl Site {
         self.write(REGISTRIES, &all)
     }
 
-    /// Keeps what a deployment takes from a bundle.
+    /// Stores the files that a deployment takes from a bundle.
     pub fn keep_application_source(
         &self,
         name: &str,
@@ -70,7 +70,7 @@ impl Site {
         }
     }
 
-    /// Deletes the sources of an application but those of these bundles. A file that stays only takes space.
+    /// Deletes an application's sources, except those of these bundles. A leftover file only takes space.
     fn prune_sources(&self, name: &str, needed: Option<&BTreeSet<Digest>>) {
         let needed: Vec<_> =
             needed.into_iter().flatten().map(|bundle| self.folder.join(source_file(name, bundle))).collect();
@@ -81,7 +81,7 @@ impl Site {
         }
     }
 
-    /// Copies what a ledger says; `None` after the application was deleted with its data.
+    /// Records the bundles of a ledger. `ledger` is `None` after the application was deleted with its data.
     pub fn record_application(&self, name: &str, ledger: Option<&Ledger>) -> Result<(), JobError> {
         let (mut known, mut images) = (self.applications()?, self.read::<BTreeMap<String, BTreeSet<Digest>>>(IMAGES)?);
         let earlier = known
@@ -93,7 +93,7 @@ impl Site {
         if let Some(ledger) = ledger {
             let mut needed: BTreeSet<Digest> =
                 ledger.versions().filter_map(|one| Some(one.bundle.as_ref()?.digest)).collect();
-            // Where a bundle is not known, it may be any of those that were recorded.
+            // If a version's bundle is unknown, it may be any of the recorded ones.
             needed.extend(earlier.filter(|_| ledger.versions().any(|version| version.bundle.is_none())));
             images.insert(name.to_owned(), needed);
             known.extend(delivery_of(ledger).map(|running| (name.to_owned(), vec![running])));
@@ -164,7 +164,7 @@ impl Site {
     }
 }
 
-/// What a receipt says about the running version. A rollback is a delivery of its own, with its own time.
+/// Returns the running version as a delivery, for a receipt. A rollback counts as a delivery, with its own time.
 fn delivery_of(ledger: &Ledger) -> Option<Delivery> {
     let running = ledger.running()?;
     let BundleId { name, digest, signer } = running.version.bundle.clone()?;

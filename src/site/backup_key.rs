@@ -1,4 +1,4 @@
-//! The key that a site's application backups are encrypted to: `backup.key`, in the format of age.
+//! The key that a site's application backups are encrypted to: `backup.key`, in age format.
 
 use std::path::{Path, PathBuf};
 
@@ -15,7 +15,7 @@ impl Site {
         self.folder.join("backup.key")
     }
 
-    /// The public half of the site's key, which is created at its first use.
+    /// Returns the site's public key, generating the key on first use.
     pub fn backup_recipient(&self, events: &Events) -> Result<Recipient, JobError> {
         let path = self.backup_key();
         if path.exists() {
@@ -35,7 +35,7 @@ impl Site {
     }
 }
 
-/// The keys in a file of age.
+/// Reads the keys of an age identity file.
 pub fn read_backup_keys(path: &Path) -> Result<Vec<Identity>, JobError> {
     let text = disk::read_secret(path, DocumentKind::PrivateKey).map_err(|source| {
         JobError::new(Kind::File, format!("the backup key {} cannot be read", path.display()))

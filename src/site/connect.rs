@@ -1,4 +1,4 @@
-//! Sessions to all hosts of a site, side by side; every host that cannot be reached is named. [`Connected`] is a site with them.
+//! Opens sessions to all hosts of a site in parallel, and names every unreachable host. [`Connected`] is a site with those sessions.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -22,28 +22,28 @@ use crate::run::{Command, ConcurrencyLimits, Leases, RunError, SiteLock, StopSig
 /// How hosts are reached.
 #[derive(Clone)]
 pub struct ConnectOptions {
-    /// Trust unknown hosts the first time.
+    /// Trust unknown hosts on first use.
     pub accept_new_host_keys: bool,
     /// A known-hosts file besides the site's own.
     pub known_hosts: Option<PathBuf>,
-    /// What says about hosts that the cluster file leaves out.
+    /// The SSH configuration that supplies host settings missing from the cluster file.
     pub ssh_config: ConfigFile,
-    /// Asks a person about an unknown host; `None` where nobody can be asked.
+    /// Prompts about an unknown host; `None` if prompting is not possible.
     pub ask: Option<Arc<dyn AskHostKey>>,
-    /// Hosts at once.
+    /// Number of hosts handled in parallel.
     pub concurrency: usize,
-    /// Hosts may have other addresses than they are known by.
+    /// Hosts may have addresses other than their recorded ones.
     pub moved: bool,
     /// Hosts that have a file of the bundle serve it to the others.
     pub peers: bool,
-    /// Heeded by all runs of the command.
+    /// Shared by all runs of the command.
     pub stop: StopSignal,
 }
 
-/// Which configuration of OpenSSH's client is read.
+/// Which OpenSSH client configuration is read.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum ConfigFile {
-    /// `~/.ssh/config`, where it is there.
+    /// `~/.ssh/config`, if it exists.
     #[default]
     Home,
     Named(PathBuf),
@@ -54,7 +54,7 @@ pub enum ConfigFile {
 pub type Hosts = BTreeMap<String, Arc<dyn Machine>>;
 
 impl Site {
-    /// Connects to these hosts of the cluster file; without those that cannot be reached and may be left out.
+    /// Connects to these hosts of the cluster file, omitting unreachable ones that may be skipped.
     pub async fn connect_without(
         &self,
         cluster: &Cluster,
@@ -76,7 +76,7 @@ impl Site {
         Err(unreachable(failures.into_values().collect(), hosts.len()))
     }
 
-    /// Connects to every host of the cluster file, and tells of it; see [`Site::reach`].
+    /// Connects to every host of the cluster file, and reports progress; see [`Site::reach`].
     pub async fn reach_all(
         &self,
         cluster: &Cluster,
@@ -104,10 +104,9 @@ impl Site {
         Ok((reached, failures))
     }
 
-    /// Connects to these hosts of the cluster; by name, those that can be reached, and why the others cannot.
+    /// Connects to these hosts. Returns the sessions by name, and the errors of the unreachable hosts.
     ///
-    /// # Errors
-    /// The configuration of OpenSSH's client cannot be read: no host is asked then.
+    /// Fails before contacting any host if the OpenSSH client configuration is unreadable.
     pub async fn reach(
         &self,
         cluster: &Cluster,
@@ -122,7 +121,7 @@ impl Site {
         let home = std::env::home_dir();
         let config = ssh_config(&options.ssh_config, home.as_deref())?;
         let own = Vec::from_iter(home.as_ref().map(|home| home.join(".ssh/known_hosts")));
-        // Beside a file that is named, the user's own may have keys of hosts that were installed again since.
+        // With an explicit file, the user's own may have outdated keys of hosts that were reinstalled since.
         let (read, vouching) = match &options.known_hosts {
             Some(path) => (vec![path.clone()], own),
             None => (own, Vec::new()),
@@ -175,31 +174,31 @@ impl Site {
     }
 }
 
-/// A site that one is connected to. Until this is dropped, no other run works on it.
+/// A site with open sessions. No other run can work on it until this is dropped.
 pub struct Connected {
     pub command: Command,
     /// The name of the cluster.
     pub cluster: String,
     pub site: Site,
-    /// Those with a session.
+    /// The hosts with a session.
     pub hosts: Hosts,
-    /// Hosts that do not answer, for a command that takes no leases.
+    /// Unreachable hosts, for a command that takes no leases.
     pub unreached: BTreeMap<String, MachineError>,
-    /// What each host said of itself.
+    /// The facts of each host.
     pub facts: BTreeMap<String, Facts>,
-    /// Hosts that the command does without.
+    /// Hosts that the command skips.
     pub left_out: FailedHosts,
     pub connect: ConnectOptions,
     pub events: Events,
-    /// Where the hosts have kk's records.
+    /// The paths of kk's records on the hosts.
     pub places: RecordPaths,
-    // Given back before the site is.
+    // Dropped before the site lock.
     pub leases: Leases,
     pub _lock: SiteLock,
 }
 
 impl Connected {
-    /// Facts of the hosts on which an installation works that goes so far.
+    /// Returns the facts of the hosts that an installation of this extent affects.
     pub fn facts_within(&self, extent: InstallExtent, cluster: &Cluster) -> BTreeMap<String, Facts> {
         let hosts = extent.hosts(cluster).into_iter();
         let known = hosts.filter_map(|host| self.facts.get_key_value(&host.name));
@@ -250,7 +249,7 @@ fn ssh_config(file: &ConfigFile, home: Option<&Path>) -> Result<SshConfig, JobEr
     })
 }
 
-/// One error for all hosts that cannot be reached; no host has been changed by then.
+/// Builds one error for all unreachable hosts. No host has been changed at that point.
 fn unreachable(failures: Vec<MachineError>, all: usize) -> JobError {
     let mut error =
         JobError::new(Kind::Host, format!("{} of {all} hosts cannot be reached; nothing was changed", failures.len()));
@@ -264,7 +263,7 @@ fn unreachable(failures: Vec<MachineError>, all: usize) -> JobError {
     error
 }
 
-/// An error with its causes on one line, for a text in which the host's name stands already.
+/// Formats an error and its causes on one line, for a text that already names the host.
 pub fn reason(host: &str, error: &MachineError) -> String {
     let text = error.chain();
     text.strip_prefix(&format!("{host}: ")).unwrap_or(&text).to_owned()

@@ -38,7 +38,7 @@ pub fn place(hop: &UpgradeHop) -> Result<Plan, InstallError> {
     Ok(stages.plan(cluster))
 }
 
-/// Plans the hop itself: etcd, control planes one by one, addons, workers in batches, then what runs on all nodes.
+/// Plans the hop itself: etcd, control planes one by one, addons, workers in batches, then cluster-wide steps.
 pub fn hop(hop: &UpgradeHop) -> Result<Plan, InstallError> {
     let inputs = hop.inputs;
     let cluster = inputs.cluster;

@@ -1,7 +1,7 @@
-//! Large files that several hosts want pass the operator's link once: hosts that have them serve the others.
+//! Large files that several hosts need cross the operator's link only once: hosts that have them serve the others.
 //!
-//! A host becomes a peer when the first file is to go to it or from it: this very program is uploaded, serves what the
-//! host has and fetches what it wants. Whatever fails there, the operator's upload follows, and no run fails for it.
+//! A host becomes a peer with its first transfer: this binary is uploaded to it, serves the host's files, and fetches those that it needs.
+//! On any failure the run falls back to uploading from the operator's machine, and does not fail.
 
 mod ledger;
 mod selection;
@@ -26,10 +26,10 @@ use crate::peer::script::{self, PeerFolder};
 use crate::peer::{PeerToken, own_system};
 use crate::plan::Plan;
 
-/// How long the end of a run waits for hosts to take away what was kept for others.
+/// Timeout for hosts to remove their served files at the end of a run.
 const FAREWELL: Duration = Duration::from_secs(20);
 
-/// How long a host may take to tell its server's port, the wait for a session included.
+/// Timeout for a host to report its server's port, including the wait for a session.
 const ANSWER: Duration = Duration::from_secs(20);
 
 /// The peers of one run.
@@ -41,20 +41,20 @@ pub struct Peers {
     camp: PeerFolder,
     board: Arc<TransferBoard>,
     members: BTreeMap<String, OnceCell<Option<ServingHost>>>,
-    /// Hosts with a directory of this run.
+    /// Hosts that have a directory for this run.
     camps: Mutex<BTreeSet<String>>,
-    /// The sessions that servers live in; they end with this.
+    /// The sessions that run the servers. Dropping this ends them.
     servers: Mutex<JoinSet<()>>,
     fetched: AtomicU64,
 }
 
-/// A host whose server answers.
+/// A host whose server responds.
 struct ServingHost {
     address: SocketAddr,
     token: PeerToken,
 }
 
-/// The ledger, and word of its changes.
+/// The ledger, and notifications of its changes.
 #[derive(Default)]
 struct TransferBoard {
     ledger: Mutex<PeerLedger>,
@@ -74,13 +74,13 @@ fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 
 /// What a host does next; see [`TransferTurn`].
 pub enum TransferStep<'a> {
-    /// The file has come from another host.
+    /// The file was fetched from another host.
     Fetched(Digest),
     /// The operator uploads it.
     Upload(TransferTurn<'a>),
 }
 
-/// A host's turn to get a file: while it lasts, others wait for it; when it is dropped unfinished, the next one gets it.
+/// A host's turn to get a file. Others wait while it lasts. If it is dropped unfinished, the next host gets the turn.
 pub struct TransferTurn<'a> {
     peers: &'a Peers,
     host: String,
@@ -96,7 +96,7 @@ impl Drop for TransferTurn<'_> {
 }
 
 impl Peers {
-    /// The peers for a plan; `None` where they would be of no use.
+    /// Creates the peers for a plan; `None` if they would not help.
     pub fn new(
         plan: &Plan,
         machines: &BTreeMap<String, Arc<dyn Machine>>,
@@ -114,7 +114,7 @@ impl Peers {
             program: program.clone(),
             size,
             shared,
-            // No secret, and random as a token is.
+            // Random like a token, but not secret.
             camp: PeerFolder::new(places, &format!("{:016x}", random_word())),
             board: Arc::default(),
             members: machines.keys().map(|name| (name.clone(), OnceCell::new())).collect(),
@@ -124,7 +124,7 @@ impl Peers {
         })
     }
 
-    /// Whether a file goes from host to host.
+    /// Whether a file is transferred between peers.
     pub fn serve(&self, digest: &Digest) -> bool {
         self.shared.contains(digest)
     }
@@ -134,8 +134,7 @@ impl Peers {
         self.fetched.load(Ordering::Relaxed)
     }
 
-    /// Gets one of these files from another host, or finds that the operator is to upload one. Waits where another host
-    /// gets what is wanted.
+    /// Fetches one of these files from another host, or returns the turn to upload one. Waits if another host is receiving a wanted file.
     pub async fn next<'a>(&'a self, host: &str, wanted: &[&BundleFile], uploads: &Semaphore) -> TransferStep<'a> {
         let digests: Vec<Digest> = wanted.iter().map(|source| source.sha256).collect();
         let mut changed = self.board.changed.subscribe();
@@ -154,9 +153,9 @@ impl Peers {
                 }
                 NextTransfer::Fetch { digest, from } => (digest, from),
                 NextTransfer::Wait => {
-                    // Time to make ready what the fetch will need.
+                    // Use the wait to set this host up as a peer.
                     self.member(host, uploads).await;
-                    // Fails only when the sender is gone, and it is ours.
+                    // Fails only if the sender is dropped, and `self` owns it.
                     let _ = changed.changed().await;
                     continue;
                 }
@@ -183,7 +182,7 @@ impl Peers {
         source: &BundleFile,
         uploads: &Semaphore,
     ) -> Result<bool, PeerTrouble> {
-        // Both have been set apart in the ledger where they can be no peers.
+        // If either cannot be a peer, the ledger has already excluded it.
         self.member(host, uploads).await.ok_or(PeerTrouble::Alone)?;
         let server = self.member(from, uploads).await.ok_or(PeerTrouble::Alone)?;
         let machine = self.machines.get(host).ok_or(PeerTrouble::Alone)?;
@@ -194,7 +193,7 @@ impl Peers {
         }
     }
 
-    /// Keeps for others what has been uploaded, and makes the host a peer: those who wait will want it.
+    /// Keeps an uploaded file for serving, and makes the host a peer, because waiting hosts will need it.
     pub async fn uploaded(&self, mut turn: TransferTurn<'_>, source: &BundleFile, uploads: &Semaphore) {
         let Some(machine) = self.machines.get(&turn.host) else { return };
         locked(&self.camps).insert(turn.host.clone());
@@ -205,7 +204,7 @@ impl Peers {
         }
     }
 
-    /// The host as a peer, made one the first time; `None` where it can be none.
+    /// Returns the host as a peer, setting it up on first use. `None` if it cannot be one.
     async fn member(&self, host: &str, uploads: &Semaphore) -> Option<&ServingHost> {
         let joined = self.members.get(host)?.get_or_init(|| async {
             let joined = self.join(host, uploads).await;
@@ -237,8 +236,8 @@ impl Peers {
             let _ = server.run(&serving).await;
             board.change(|ledger| ledger.set_apart(&name));
         });
-        // With the server in one session, this takes another: where it does not come through, the host allows one only, and
-        // the work needs that.
+        // The server occupies one session, and this needs a second. If it times out, the host allows only one session, which the run itself
+        // needs.
         let asking = self.camp.port();
         let told = tokio::time::timeout(ANSWER, machine.run(&asking)).await;
         let port = told.ok().and_then(Result::ok).and_then(|output| script::port(&output.stdout));
@@ -248,23 +247,23 @@ impl Peers {
         Some(ServingHost { address: SocketAddr::new(address, port?), token })
     }
 
-    /// Ends the servers and takes away what was kept. Hosts do so by themselves when the connection of a server ends; those
-    /// that serve nothing have a few links to take away.
+    /// Stops the servers and removes the served files. Hosts do that themselves when a server's connection ends; those without a server
+    /// have a few links to remove.
     pub async fn leave(&self) {
         locked(&self.servers).abort_all();
         let camps = locked(&self.camps).clone();
         let script = self.camp.strike();
         let machines = camps.iter().filter_map(|host| self.machines.get(host));
         let leaving = futures::future::join_all(machines.map(|machine| machine.run(&script)));
-        // What stays is taken away by the next run.
+        // The next run removes any leftovers.
         let _ = tokio::time::timeout(FAREWELL, leaving).await;
     }
 }
 
-/// Why a file did not come from another host.
+/// Why a fetch from another host failed.
 enum PeerTrouble {
-    /// One of the two can be no peer.
+    /// One of the two hosts cannot be a peer.
     Alone,
-    /// Both can, and nothing went between them.
+    /// Both are peers, but the transfer failed.
     Between,
 }

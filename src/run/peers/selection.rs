@@ -1,15 +1,15 @@
-//! Which files are worth a way around the operator's link: pure.
+//! Selects the files that are worth transferring between peers. Pure.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::digest::Digest;
 use crate::plan::{Plan, Task};
 
-/// Below this, the scripts of a fetch take as long as an upload over a slow link does.
+/// Below this size, the scripts of a fetch take as long as an upload over a slow link.
 const SMALLEST: u64 = 8 << 20;
 
-/// The files of a plan that several hosts want and that peers should serve; none where bringing the program of so many
-/// bytes to those hosts would cost half of what it saves.
+/// Returns the plan's files that several hosts need and that peers should serve. Empty if uploading the binary (`program` bytes) to those
+/// hosts would cost half of the savings.
 pub fn shared(plan: &Plan, program: u64) -> BTreeSet<Digest> {
     let mut wanted: BTreeMap<Digest, (u64, BTreeSet<&str>)> = BTreeMap::new();
     for task in plan.stages.iter().flat_map(|stage| &stage.tasks) {
@@ -54,7 +54,7 @@ mod tests {
         let (large, small) = (("large", 100 << 20), ("small", 1 << 20));
         let plan = plan(&[("a", &[large, small, ("own", 100 << 20)]), ("b", &[small, large])]);
         assert_eq!(Vec::from_iter(shared(&plan, 20 << 20)), [Digest::of(b"large")]);
-        // The program would have to go to two hosts, to save one upload.
+        // The binary would have to be uploaded to two hosts, to save one upload.
         assert!(shared(&plan, 30 << 20).is_empty());
     }
 

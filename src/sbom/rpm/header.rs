@@ -11,17 +11,17 @@ const LICENSE: u32 = 1014;
 const ARCH: u32 = 1022;
 const SOURCE: u32 = 1044;
 
-/// Types of data.
+/// Data types.
 const INT32: u32 = 4;
 const STRING: u32 = 6;
 
-/// Keys that a user trusts are kept as packages of this name.
+/// rpm stores trusted keys as packages with this name.
 const KEYS: &str = "gpg-pubkey";
 
 /// An entry of the index: tag, type, offset and count, 4 bytes each.
 const ENTRY: usize = 16;
 
-/// The package of a header; `None` for what is no package.
+/// Parses a header. `None` if it is not a package.
 pub(super) fn read(blob: &[u8]) -> Option<Package> {
     let count = usize::try_from(number(blob, 0)?).ok()?;
     let index = blob.get(8..8usize.checked_add(count.checked_mul(ENTRY)?)?)?;
@@ -51,7 +51,7 @@ pub(super) fn read(blob: &[u8]) -> Option<Package> {
     (package.name != KEYS).then_some(package)
 }
 
-/// A number of 4 bytes, the highest first.
+/// Reads a big-endian 32-bit number.
 fn number(bytes: &[u8], offset: usize) -> Option<u32> {
     let four = bytes.get(offset..offset.checked_add(4)?)?;
     Some(u32::from_be_bytes(four.try_into().ok()?))

@@ -1,5 +1,5 @@
-//! Reads the rows of a table from a SQLite file ("Database File Format" of SQLite's documentation; the numbers in
-//! brackets are its sections). Nothing is written, no index is used, and a journal is not looked at.
+//! Reads the rows of a table from a SQLite file ("Database File Format" in SQLite's documentation; numbers in parentheses are its
+//! sections). Read-only; ignores indexes and the journal.
 
 use std::fs::File;
 use std::io;
@@ -7,17 +7,17 @@ use std::os::unix::fs::FileExt;
 
 use crate::sbom::package::DatabaseError;
 
-/// The largest row that is read; headers of packages with ten thousands of files have a few MiB.
+/// Maximum size of a row. Headers of packages with tens of thousands of files take a few MiB.
 const LARGEST_ROW: u64 = 32 << 20;
 
-/// More columns than any table that matters here has.
+/// Maximum number of columns, more than any relevant table has.
 const MOST_COLUMNS: usize = 64;
 
 /// A SQLite file.
 pub(super) struct SqliteFile<'a> {
     file: &'a dyn PageSource,
     page_size: usize,
-    /// Bytes of a page that hold content.
+    /// Usable bytes per page.
     usable: usize,
     pages: u64,
 }
@@ -34,7 +34,7 @@ fn damaged(what: &'static str) -> DatabaseError {
     DatabaseError::Shape { what }
 }
 
-/// Why a tree of pages is refused.
+/// The error for an invalid page tree.
 const OUT_OF_PLACE: DatabaseError = DatabaseError::Shape { what: "its pages form a cycle, or are outside the file" };
 
 impl<'a> SqliteFile<'a> {
@@ -84,7 +84,7 @@ impl<'a> SqliteFile<'a> {
         let mut bytes_left = self.pages.saturating_mul(self.page_size as u64);
         let mut waiting = vec![root];
         while let Some(number) = waiting.pop() {
-            // Every page of a tree is met once; in a circle some would be met for ever.
+            // A tree visits each page once, so this limit stops cycles.
             left = left.checked_sub(1).ok_or(OUT_OF_PLACE)?;
             self.page(number, &mut page)?;
             let start = if number == 1 { 100 } else { 0 };
@@ -114,7 +114,7 @@ impl<'a> SqliteFile<'a> {
         Ok(())
     }
 
-    /// The row of a leaf's cell: what is in the page, and in the pages that it overflows to.
+    /// Reads the row of a leaf cell, including its overflow pages.
     fn cell(&self, page: &[u8], at: usize, row: &mut Vec<u8>) -> Result<(), DatabaseError> {
         let cut = || damaged("a row is outside its page");
         let mut rest = page.get(at..self.usable).ok_or_else(cut)?;
@@ -132,7 +132,7 @@ impl<'a> SqliteFile<'a> {
         }
         let mut next = u32_at(rest, local)?;
         let mut overflow = vec![0; self.page_size];
-        // As `length` is bounded, so is the chain.
+        // `length` is bounded, so the chain is too.
         while row.len() < length {
             self.page(next, &mut overflow)?;
             next = u32_at(&overflow, 0)?;
@@ -197,7 +197,7 @@ fn columns(row: &[u8]) -> Result<Vec<Value<'_>>, DatabaseError> {
     Ok(values)
 }
 
-/// A number of one to nine bytes (1.6, "varint"); moves on behind it.
+/// Reads a varint of one to nine bytes (1.6), and advances past it.
 fn varint(bytes: &mut &[u8]) -> Option<u64> {
     let mut value = 0u64;
     for position in 0..9 {
@@ -224,9 +224,9 @@ fn u32_at(bytes: &[u8], at: usize) -> Result<u32, DatabaseError> {
     four.map(u32::from_be_bytes).ok_or(damaged("a page points outside itself"))
 }
 
-/// Bytes at any offset.
+/// Random access to bytes.
 pub trait PageSource {
-    /// Bytes in all.
+    /// Returns the total size in bytes.
     fn size(&self) -> io::Result<u64>;
 
     /// Fills `buffer` from `offset`, or fails.
