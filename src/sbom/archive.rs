@@ -6,7 +6,7 @@ use std::io::{self, BufRead, BufReader, Read};
 /// Maximum number of entries in a layer.
 const MOST_ENTRIES: u64 = 4_000_000;
 
-/// Maximum length of a path. The extensions that are read here never truncate a longer one.
+/// Maximum length of a path in a GNU long name header. A longer one is an error, not truncated.
 const LONGEST_PATH: u64 = 64 << 10;
 
 /// Maximum size of an extended header. Go's archive/tar also stops at 1 MiB.

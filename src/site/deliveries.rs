@@ -1,4 +1,4 @@
-//! Which bundles a site has: `deliveries.json` in its directory, the newest last; and the key that signs its receipts.
+//! A site's bundles, recorded in `deliveries.json` in its directory with the newest last, and the key that signs its receipts.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -22,13 +22,13 @@ use crate::trust::{SigningKey, SigningKeyError};
 
 const FILE: &str = "deliveries.json";
 
-/// The secret half of the key that signs receipts, among the site's other keys.
+/// The private key that signs receipts, stored with the site's other keys.
 const KEY: &str = "receipt-key";
 
-/// The public half, beside the record.
+/// The public key, stored next to the record.
 pub const PUBLIC_KEY: &str = "receipt-key.pub";
 
-/// A record has at most so many deliveries; older ones are dropped.
+/// Maximum number of recorded deliveries. Older ones are dropped.
 const MOST: usize = 1000;
 
 /// One bundle that the site has.
@@ -37,14 +37,14 @@ const MOST: usize = 1000;
 pub struct Delivery {
     /// Name in the bundle's inventory.
     pub name: String,
-    /// Digest of the inventory, made whole: see [`Inventory::whole`].
+    /// Digest of the full inventory: see [`Inventory::whole`].
     pub digest: Digest,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub release: Option<u64>,
-    /// Fingerprint and name of the key that signed it, where the site asked for one.
+    /// Fingerprint and name of the signing key, if the site required a signature.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub signer: Option<String>,
-    /// Where it lay, in one file or several; empty where nobody named it.
+    /// The bundle's file or files; empty if none was given.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub paths: Vec<PathBuf>,
     /// In seconds since 1970.
@@ -53,8 +53,8 @@ pub struct Delivery {
 }
 
 impl Site {
-    /// Records that a bundle was delivered; where hosts were brought to it, also what they are now. A delivery that is
-    /// repeated is the newest, and recorded once. `paths`: where the bundle lies.
+    /// Records a delivery and, if it was installed on the hosts, their new state. A repeated delivery becomes the newest, and is recorded
+    /// once. `paths` are the bundle's files.
     pub fn delivered(
         &self,
         inventory: &Inventory,
@@ -85,7 +85,7 @@ impl Site {
         Ok(delivery)
     }
 
-    /// What is recorded of a bundle that is delivered now, and its inventory.
+    /// Returns the record of a new delivery, and its inventory.
     pub(super) fn delivery(
         &self,
         inventory: &Inventory,
@@ -107,7 +107,7 @@ impl Site {
         Ok((delivery, json))
     }
 
-    /// These paths, wherever `kk` is run next; none where the bundle came from the site's own store.
+    /// Returns these paths as absolute paths. Empty if the bundle came from the site's own store.
     fn outside(&self, paths: &[PathBuf]) -> Vec<PathBuf> {
         let absolute: Vec<PathBuf> = paths.iter().filter_map(|path| path.canonicalize().ok()).collect();
         let whole = absolute.len() == paths.len() && absolute.iter().all(|path| !path.starts_with(&self.folder));
@@ -129,8 +129,8 @@ impl Site {
         })
     }
 
-    /// Digests of the bundles that the site cannot do without, made whole: the one that its hosts run, the one that they ran
-    /// before, and that of a run which did not finish.
+    /// Returns the full-inventory digests of the bundles that the site needs: the one that its hosts run, the previous one, and that of an
+    /// unfinished run.
     pub fn in_use(&self) -> Result<BTreeSet<Digest>, JobError> {
         let mut in_use: BTreeSet<Digest> = self.installed()?.and_then(|one| one.whole_digest()).into_iter().collect();
         let brought = self.deliveries()?.into_iter().rev().filter(|one| one.result != DeliveryState::Imported);
@@ -149,7 +149,7 @@ impl Site {
         Ok(in_use)
     }
 
-    /// A receipt for a delivery, signed now; `application` by its name at the site. `name`: that of the cluster.
+    /// Signs a receipt for a delivery. `application` is the application's name at the site, and `name` is the cluster's.
     pub fn sign_receipt(
         &self,
         name: &str,
@@ -194,13 +194,13 @@ impl Site {
         chain::head(&self.journal()).map_err(|source| JobError::internal("the site's journals cannot be read", source))
     }
 
-    /// The key that signs the site's receipts, where there is one already.
+    /// Returns the key that signs the site's receipts, if it exists.
     pub fn kept_receipt_key(&self) -> Result<Option<SigningKey>, JobError> {
         let text = store::SecretFolder(self.keys_folder()).load(KEY).map_err(not_kept)?;
         text.map(|text| SigningKey::read(&SecretString::from(text), None).map_err(not_usable)).transpose()
     }
 
-    /// The key that signs the site's receipts, made at its first use; and whether it was made now.
+    /// Returns the key that signs the site's receipts, generating it on first use, and whether it was just generated.
     pub fn receipt_key(&self, name: &str) -> Result<(SigningKey, bool), JobError> {
         if let Some(key) = self.kept_receipt_key()? {
             return Ok((key, false));

@@ -1,4 +1,4 @@
-//! Holds the hosts against what `kk` made them last: the plan of an installation is made again, and nothing of it is run.
+//! Compares the hosts with what `kk` last installed, by rebuilding the installation plan without running it.
 
 use std::collections::BTreeMap;
 
@@ -18,11 +18,11 @@ use crate::plan::status::{StatusLine, UnknownCheck};
 use crate::plan::{self, Plan, drift};
 use crate::run::{ConcurrencyLimits, survey};
 
-/// What a line is about that tells of a host with a new address.
+/// The subject of a status line about a host with a new address.
 pub const ADDRESS: &str = "address";
 
-/// What differs, by host and part; hosts without a session are passed over, and checks without an answer go to `unknown`.
-/// Nothing is changed, on hosts or here.
+/// Returns the differences by host and part. Skips hosts without a session, and adds checks without a response to `unknown`. Changes
+/// nothing, on hosts or locally.
 pub async fn look(
     cluster: &Cluster,
     site: &Site,
@@ -43,7 +43,7 @@ pub async fn look(
         failures.iter().map(|(host, error)| line(host, false, format!("cannot be checked: {error}"))).collect();
     let moved = moved(cluster, &facts);
     if !moved.is_empty() {
-        // Nearly all else differs because of it.
+        // Nearly all other differences would follow from the new address.
         lines.extend(moved);
         return lines;
     }
@@ -66,7 +66,7 @@ pub async fn look(
     lines
 }
 
-/// Nodes whose hosts have other addresses than Kubernetes knows.
+/// Reports nodes whose host address differs from the one that Kubernetes knows.
 fn moved(cluster: &Cluster, facts: &BTreeMap<String, Facts>) -> Vec<StatusLine> {
     let former = |host: &Host| kubernetes::former_address(host, facts.get(&host.name)?);
     let nodes = cluster.nodes().into_iter().filter_map(|host| Some((host, former(host)?)));
@@ -85,7 +85,7 @@ fn line(host: &str, well: bool, detail: impl Into<String>) -> StatusLine {
     StatusLine { host: host.to_owned(), subject: String::new(), well, detail: detail.into() }
 }
 
-/// The plan that would install the cluster that stands, as its hosts are now.
+/// Returns the plan that would install the running cluster, given the current state of its hosts.
 fn expected(
     cluster: &Cluster,
     site: &Site,

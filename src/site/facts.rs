@@ -1,4 +1,4 @@
-//! What a job must know of its hosts before it plans.
+//! The host facts that a job needs before planning.
 
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
@@ -22,11 +22,11 @@ use crate::plan::preflight::{self, PreflightNeeds, Severity};
 use crate::run::Leases;
 use crate::say;
 
-/// How long a host may take to look into its data directories.
+/// Timeout for inspecting a host's data directories.
 const FOLDERS: Duration = Duration::from_secs(60);
 
-/// Facts from all hosts, in one round trip each, which takes their leases too. Hosts that cannot be read and may be left
-/// out are, and are none of `hosts` any more.
+/// Gathers facts from all hosts in one round trip each, which also acquires their leases. Unreadable hosts that may be skipped are removed
+/// from `hosts`.
 pub async fn of(
     hosts: &mut Hosts,
     left_out: &mut FailedHosts,
@@ -53,7 +53,7 @@ pub async fn of(
     Ok(found)
 }
 
-/// Adds to the facts what the data directories hold that such an installation would use.
+/// Adds to the facts the content of the data directories that this installation would use.
 pub async fn data_folders(extent: InstallExtent, cluster: &Cluster, connected: &mut Connected) -> Result<(), JobError> {
     let Connected { hosts, facts, left_out, events, .. } = connected;
     let mut failures = Vec::new();
@@ -73,8 +73,8 @@ pub async fn data_folders(extent: InstallExtent, cluster: &Cluster, connected: &
         .details(failures))
 }
 
-/// Adds to the facts of control planes who has the endpoint's virtual IP, while no host of the cluster has it. A host that
-/// does not answer says nothing about it.
+/// Adds to the control planes' facts which machine uses the endpoint's virtual IP, if no cluster host has it. A host that does not respond
+/// adds nothing.
 pub async fn virtual_address(cluster: &Cluster, connected: &mut Connected) {
     let Connected { hosts, facts, .. } = connected;
     let address = &cluster.spec.control_plane_endpoint.address;
@@ -90,7 +90,7 @@ pub async fn virtual_address(cluster: &Cluster, connected: &mut Connected) {
     }
 }
 
-/// Adds to the facts what the data directories hold, for hosts that are only looked at; gives those that did not answer.
+/// Adds the content of the data directories to the facts, for hosts that are only inspected. Returns the hosts that did not respond.
 pub async fn look_into_folders(
     extent: InstallExtent,
     cluster: &Cluster,
@@ -116,7 +116,7 @@ pub async fn look_into_folders(
     failures
 }
 
-/// The data directories that such an installation uses on a host.
+/// Returns the data directories that this installation uses on a host.
 fn used_by(extent: InstallExtent, cluster: &Cluster, host: &Host) -> Vec<&'static ProgramFolder> {
     let used = concerns::on(cluster, host).filter(|concern| match extent {
         InstallExtent::Os | InstallExtent::Application => false,
@@ -126,8 +126,7 @@ fn used_by(extent: InstallExtent, cluster: &Cluster, host: &Host) -> Vec<&'stati
     used.filter_map(|concern| concern.data).collect()
 }
 
-/// Asks once more, as soon as it is idle, each host that was at work when it was asked: plans are not made from facts that
-/// change.
+/// Queries each busy host again once it is idle, so that plans are not built from changing facts.
 async fn again_when_idle(
     hosts: &Hosts,
     found: &mut BTreeMap<String, Facts>,
@@ -153,8 +152,8 @@ async fn again_when_idle(
     }
 }
 
-/// The checks before an installation that goes so far, on its hosts of which there are facts. Warnings are told; errors
-/// stop the job before any host was changed, but for those of hosts that may be left out, which are.
+/// Runs the preflight checks for an installation of this extent, on the hosts with facts. Reports warnings. Errors stop the job before any
+/// host is changed, except on hosts that may be skipped, which are skipped.
 pub fn preflight(
     extent: InstallExtent,
     cluster: &Cluster,
@@ -180,7 +179,7 @@ pub fn preflight(
     if errors.is_empty() {
         return Ok(());
     }
-    // Hosts often share a finding; each piece of advice is given once.
+    // Hosts often share a finding, so deduplicate the hints.
     let mut hints: Vec<String> = Vec::new();
     for hint in errors.iter().filter_map(|finding| finding.hint.as_ref()) {
         if !hints.contains(hint) {
@@ -194,14 +193,14 @@ pub fn preflight(
     Err(error.hint("if a check does not apply to this site, spec.preflight.ignore: [NAME] turns it into a warning"))
 }
 
-/// What was found on all hosts, those that were left out before they could be asked included.
+/// Returns the findings of all hosts, including those that were skipped before they could be queried.
 pub fn all_found(cluster: &Cluster, inventory: &Inventory, connected: &Connected) -> BTreeMap<String, HostFindings> {
     let Connected { facts, left_out, .. } = connected;
     let unseen = left_out.names().into_iter().map(|host| (host, unseen(inventory)));
     unseen.chain(facts.iter().map(|(host, facts)| (host.clone(), HostFindings::of(cluster, facts)))).collect()
 }
 
-/// A host that cannot be asked is taken for a member: what the others hold must not seem wrong because of it.
+/// Assumes that a host that cannot be queried is a member, so that the other hosts' state does not look wrong because of it.
 pub fn unseen(inventory: &Inventory) -> HostFindings {
     HostFindings {
         arch: inventory.arches.first().cloned().unwrap_or_default(),

@@ -1,4 +1,4 @@
-//! What tells the hosts of this site's cluster from those of another.
+//! Distinguishes the hosts of this site's cluster from those of another.
 
 use std::io;
 
@@ -9,7 +9,7 @@ use crate::error::JobError;
 use crate::install::certs::{ServiceAccount, fingerprints};
 use crate::plan::ownership::SiteIdentity;
 
-/// Certificates of the authorities of Kubernetes and etcd that hosts may trust, also amid a rotation.
+/// The Kubernetes and etcd CA certificates that hosts may trust, including during a rotation.
 const AUTHORITIES: [&str; 6] = [
     "kubernetes-ca.crt",
     "kubernetes-ca.successor.crt",

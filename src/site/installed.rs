@@ -1,5 +1,5 @@
-//! What the site was installed from or upgraded to: the inventory of the last bundle, kept so that hosts can be held against it when
-//! no bundle is at hand; those of the bundles before, whose images are still in the registry; and which `kk` has done it.
+//! Records what the site was installed from or upgraded to: the last bundle's inventory, so that hosts can be checked without a bundle; the
+//! inventories of earlier bundles, whose images are still in the registry; and the `kk` that installed it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -16,20 +16,20 @@ use crate::error::{JobError, Kind};
 
 const FILE: &str = "installed.json";
 
-/// Has the digest of the program.
+/// The file with the digest of the `kk` binary.
 const INSTALLER: &str = "installed-by";
 
-/// The directory of the inventories of all bundles that were brought, each under its digest.
+/// The directory with the inventories of all delivered bundles, named by digest.
 const BROUGHT: &str = "brought";
 
 impl Site {
-    /// Keeps the inventory that the hosts now are as; `json` is that of a whole one, and `digest` its name.
+    /// Stores the inventory that is now installed. `json` is the full inventory, and `digest` its name.
     pub(super) fn keep_installed(&self, json: &[u8], digest: &Digest) -> Result<(), JobError> {
         self.keep_brought(json, digest)?;
         self.keep_inventory(&self.folder.join(FILE), json)
     }
 
-    /// Keeps the inventory of a bundle whose images the registry was given.
+    /// Stores the inventory of a bundle whose images were pushed to the registry.
     pub(super) fn keep_brought(&self, json: &[u8], digest: &Digest) -> Result<(), JobError> {
         self.keep_inventory(&self.folder.join(BROUGHT).join(format!("{}.json", digest.hex())), json)
     }
@@ -41,15 +41,12 @@ impl Site {
             .map_err(|source| JobError::internal(format!("cannot write {}", path.display()), source))
     }
 
-    /// The inventory that the hosts were made to hold last; `None` where no run has recorded one.
-    ///
-    /// # Errors
-    /// The file cannot be read or is no inventory.
+    /// Returns the inventory that was last installed; `None` if no run has recorded one. Fails if the file is unreadable or invalid.
     pub fn installed(&self) -> Result<Option<Inventory>, JobError> {
         read(&self.folder.join(FILE))
     }
 
-    /// The inventories of the bundles whose images the registry was given, by digest: those that are in use, and older ones until
+    /// Returns the inventories of the bundles whose images were pushed, by digest: those in use, and older ones until
     /// [`Site::forget_brought`].
     pub fn brought(&self) -> Result<BTreeMap<Digest, Inventory>, JobError> {
         let mut brought = BTreeMap::new();
@@ -59,7 +56,7 @@ impl Site {
         Ok(brought)
     }
 
-    /// Forgets what was brought, except for these.
+    /// Deletes the stored inventories, except these.
     pub fn forget_brought(&self, but: &BTreeSet<Digest>) -> Result<(), JobError> {
         for (_, path) in self.brought_files()?.into_iter().filter(|(digest, _)| !but.contains(digest)) {
             std::fs::remove_file(&path)
@@ -88,7 +85,7 @@ impl Site {
         Ok(files)
     }
 
-    /// Keeps on record that this program has installed the whole cluster.
+    /// Records that this binary installed the whole cluster.
     pub(super) fn keep_installer(&self) -> Result<(), JobError> {
         let Some(own) = own_digest() else { return Ok(()) };
         let path = self.folder.join(INSTALLER);
@@ -96,22 +93,22 @@ impl Site {
             .map_err(|source| JobError::internal(format!("cannot write {}", path.display()), source))
     }
 
-    /// Whether another `kk` has installed the cluster. A later one may write other files and run further services: what differs then is
-    /// no damage. Releases before this record left none.
+    /// Whether a different `kk` installed the cluster. A later one may write other files and run more services, so differences are then not
+    /// damage. Older releases left no record.
     pub fn installed_by_another(&self) -> bool {
         let recorded = disk::read_text(&self.folder.join(INSTALLER), DocumentKind::Note).unwrap_or_default();
         own_digest().is_some_and(|own| recorded.trim() != own.to_string())
     }
 }
 
-/// The digest of the program that runs; `None` where the system does not show it.
+/// Returns the digest of the running binary; `None` if the system does not expose it.
 fn own_digest() -> Option<&'static Digest> {
     static OWN: OnceLock<Option<Digest>> = OnceLock::new();
     let read = || disk::open(Path::new(disk::OWN_BINARY)).and_then(Digest::of_reader).ok();
     OWN.get_or_init(read).as_ref()
 }
 
-/// `None` where there is no such file.
+/// `None` if the file does not exist.
 fn read(path: &Path) -> Result<Option<Inventory>, JobError> {
     let damaged = || {
         JobError::new(Kind::File, format!("{} is damaged", path.display()))

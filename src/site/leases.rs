@@ -1,4 +1,4 @@
-//! Facts and leases of hosts come in one round trip; here is what follows where another run holds a lease.
+//! Gathers host facts and leases in one round trip, and handles leases held by another run.
 
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
@@ -11,11 +11,10 @@ use crate::host::lease::{HeldLease, Lease};
 use crate::host::{self, MachineError};
 use crate::run::{LeaseConflicts, Leases};
 
-/// How long a run that has begun at the same moment may take to give back what it has.
+/// How long a run that started at the same moment may take to release its leases.
 const GIVES_WAY: Duration = Duration::from_secs(15);
 
-/// By host what it says, and why others say nothing. `lease` is a script for the hosts' leases, or
-/// empty.
+/// Returns the facts by host, and the errors of the hosts that did not respond. `lease` is a script for the hosts' leases, or empty.
 pub async fn ask(hosts: &Hosts, lease: &str) -> (BTreeMap<String, Facts>, BTreeMap<String, MachineError>) {
     let asked = hosts
         .iter()
@@ -30,8 +29,7 @@ pub async fn ask(hosts: &Hosts, lease: &str) -> (BTreeMap<String, Facts>, BTreeM
     (found, failures)
 }
 
-/// Hosts that were asked with [`Leases::script`] are the run's, or it ends here. Those that somebody is about to give back are
-/// asked again.
+/// Fails unless the run holds the leases of all hosts that ran [`Leases::script`]. Retries hosts whose lease is about to be released.
 pub async fn settle(
     leases: &mut Leases,
     hosts: &Hosts,
@@ -86,7 +84,7 @@ fn others(found: &BTreeMap<String, Facts>) -> Vec<(&String, &HeldLease)> {
     held.collect()
 }
 
-/// "node1, node2: ann@laptop runs …", each holder once.
+/// Describes the leases, one line per holder: "node1, node2: ann@laptop runs …".
 pub fn told(held: &[(&String, &HeldLease)]) -> Vec<String> {
     let mut by_holder: BTreeMap<String, Vec<&str>> = BTreeMap::new();
     for (host, held) in held {
@@ -147,7 +145,7 @@ mod tests {
         assert!(at_work(&[(&hosts[0], &ann)]).hints[0].contains("kk lease break"));
     }
 
-    /// A host whose directory `/kk-run` is a directory of the test.
+    /// A host whose `/kk-run` is mapped to a test directory.
     struct Moved {
         shell: LocalShell,
         run: String,

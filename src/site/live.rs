@@ -1,4 +1,4 @@
-//! What a running cluster says of its settings, asked before a plan is made.
+//! Queries the settings of a running cluster before planning.
 
 use std::time::{Duration, Instant};
 
@@ -9,13 +9,13 @@ use crate::host::facts::Facts;
 use crate::host::{Machine, Script};
 use crate::install::kubernetes::running_settings::{self, LiveCluster};
 
-/// How long a control plane may take to answer.
+/// Timeout for a control plane's response.
 const PATIENCE: Duration = Duration::from_secs(90);
-/// For so long control planes are asked again: after a start of the hosts the API needs a while.
+/// How long control planes are polled, because the API server needs a while after the hosts start.
 pub const SETTLING: Duration = Duration::from_secs(60);
 
-/// What the first control plane says whose API server answers within this time. `None` where none is a node yet, or none
-/// answers.
+/// Returns the settings from the first control plane whose API server responds within this time. `None` if none is a node yet, or none
+/// responds.
 pub async fn look(cluster: &Cluster, connected: &Connected, settling: Duration) -> Option<LiveCluster> {
     let Connected { hosts, facts, events, .. } = connected;
     let begun = Instant::now();
@@ -31,7 +31,7 @@ pub async fn look(cluster: &Cluster, connected: &Connected, settling: Duration) 
     }
 }
 
-/// What the first control plane says that answers. `None` where none is a node yet.
+/// Returns the response of the first control plane that responds. `None` if none is a node yet.
 pub async fn ask<'a>(
     cluster: &Cluster,
     host: impl Fn(&str) -> Option<(&'a dyn Machine, &'a Facts)>,

@@ -7,10 +7,9 @@ use crate::error::{JobError, Kind};
 use crate::run::{Command, SiteLock, SiteLockError};
 
 impl Site {
-    /// The site is this run's alone until the lock is dropped.
+    /// Locks the site until the lock is dropped.
     ///
-    /// # Errors
-    /// Another run is at work, or the authorities are being rotated: hosts would be given what others do not trust yet.
+    /// Fails if another run is active, or during a CA rotation, when hosts would get certificates that others do not trust yet.
     pub fn lock(&self, command: Command) -> Result<SiteLock, JobError> {
         let lock = take(self.folder(), command, "the site")?;
         if self.rotation()?.is_some() && !command.runs_during_rotation() {
@@ -23,7 +22,7 @@ impl Site {
     }
 }
 
-/// The directory of a store is this run's alone until the lock is dropped; it may be no site's.
+/// Locks a store's directory until the lock is dropped. The store need not belong to a site.
 pub fn lock_store(folder: &Path, command: Command) -> Result<SiteLock, JobError> {
     take(folder, command, "the store")
 }

@@ -1,4 +1,4 @@
-//! What a site adds to what steps are built from: keys, accounts, templates.
+//! The site's inputs for building steps: keys, accounts, templates.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,6 @@ use crate::install::kubernetes::running_settings::LiveCluster;
 use crate::install::templates::Templates;
 use crate::install::{HostFindings, Inputs, RegistryAccounts};
 
-/// What a site adds to what steps are built from.
 pub struct Materials {
     keys: Keys,
     accounts: RegistryAccounts,
@@ -21,12 +20,12 @@ pub struct Materials {
 }
 
 impl Site {
-    /// With all keys of the site; what is missing is made and kept.
+    /// Loads the materials with all of the site's keys, generating and storing any that are missing.
     pub fn materials(&self, cluster: &Cluster) -> Result<Materials, JobError> {
         self.materials_with(cluster, self.keys(cluster)?)
     }
 
-    /// With these keys.
+    /// Loads the materials with these keys.
     pub fn materials_with(&self, cluster: &Cluster, keys: Keys) -> Result<Materials, JobError> {
         Ok(Materials {
             keys,
@@ -38,8 +37,8 @@ impl Site {
 }
 
 impl Materials {
-    /// Makes something of the cluster file, an inventory, and what was found on the hosts and in a running cluster. Each time with a new bootstrap
-    /// token.
+    /// Builds the step inputs from the cluster file, an inventory, the host findings and the live settings, and passes them to a callback.
+    /// Each call uses a new bootstrap token.
     pub fn with_inputs<T>(
         &self,
         cluster: &Cluster,

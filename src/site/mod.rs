@@ -1,4 +1,4 @@
-//! One site: the directory beside the cluster file with its keys, known hosts and journal, and the sessions to its hosts.
+//! One site: the directory next to the cluster file with its keys, known hosts and journal, and the sessions to its hosts.
 
 mod applications;
 mod backup_key;
@@ -40,28 +40,28 @@ use crate::install::concerns;
 use crate::install::monitoring::{MESSAGE, MonitoringPages};
 use crate::install::templates::Templates;
 
-/// Directory of the store in the site's.
+/// The store's subdirectory in the site directory.
 const STORE: &str = "store";
 
-/// What becomes of keys that are made for a plan.
+/// What happens to keys that are generated for a plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NewKeys {
-    /// They are kept in the site's directory, before any host gets them.
+    /// They are stored in the site directory before any host gets them.
     Keep,
-    /// They are forgotten: the plan is only shown.
+    /// They are discarded, because the plan is only shown.
     Forget,
 }
 
-/// The directory of one site, `.kk/<cluster>/` beside the cluster file. Everything in it is the operator's alone.
+/// The directory of one site: `.kk/<cluster>/` next to the cluster file. Everything in it is private to the operator.
 pub struct Site {
     folder: PathBuf,
 }
 
 impl Site {
-    /// Opens the site's directory, making it where it is not there.
+    /// Opens the site directory, creating it if needed.
     pub fn open(cluster: &Cluster) -> Result<Self, JobError> {
         let site = Self { folder: Self::folder_of(cluster)? };
-        // Each in turn: who owns a directory may put anything into it.
+        // Handle each level in turn, because the owner of a directory can put anything into it.
         let around = site.folder.parent().map(Path::to_owned);
         for folder in around.into_iter().chain([site.folder.clone(), site.keys_folder(), site.journal()]) {
             store::private_folder(&folder).map_err(|source| {
@@ -71,10 +71,9 @@ impl Site {
         Ok(site)
     }
 
-    /// Opens the directory of a site from which a cluster was installed: its authorities are there.
+    /// Opens the directory of a site from which a cluster was installed.
     ///
-    /// # Errors
-    /// There are none. Whoever works on a cluster that stands must not make new ones.
+    /// Fails if the site has no CAs, because a command for an existing cluster must not generate new ones.
     pub fn of_cluster(cluster: &Cluster) -> Result<Self, JobError> {
         let folder = Self::folder_of(cluster)?;
         let mut needed = vec!["sa.key".to_owned()];
@@ -93,22 +92,22 @@ impl Site {
         ))
     }
 
-    /// The site whose store this directory is, if it is one's.
+    /// Returns the site whose store is this directory, if any.
     pub fn of_store(root: &Path) -> Option<Self> {
         let root = root.canonicalize().ok()?;
         let folder = root.parent().filter(|_| root.ends_with(STORE))?;
-        // Whatever else a directory of that name is in has none of these.
+        // Any other parent of a directory with this name has neither of these.
         let is_site = folder.join("journal").is_dir() && folder.join("pki").is_dir();
         is_site.then(|| Self { folder: folder.to_owned() })
     }
 
-    /// The directory of this cluster's site, where there is one; nothing is made.
+    /// Returns this cluster's site if its directory exists. Creates nothing.
     pub fn if_there(cluster: &Cluster) -> Result<Option<Self>, JobError> {
         let folder = Self::folder_of(cluster)?;
         Ok(folder.is_dir().then_some(Self { folder }))
     }
 
-    /// Where the directory of this cluster's site is, or will be.
+    /// Returns the path of this cluster's site directory, which may not exist yet.
     fn folder_of(cluster: &Cluster) -> Result<PathBuf, JobError> {
         let beside = cluster.path.parent().filter(|path| !path.as_os_str().is_empty()).unwrap_or(Path::new("."));
         let beside = beside.canonicalize().map_err(|source| {
@@ -122,17 +121,17 @@ impl Site {
         &self.folder
     }
 
-    /// One file for each run.
+    /// Returns the directory with one journal file per run.
     pub fn journal(&self) -> PathBuf {
         self.folder.join("journal")
     }
 
-    /// Where the journals of a cluster's site are, whether the directory is there or not; nothing is made.
+    /// Returns the path of a cluster's journal directory, without creating it.
     pub fn journal_of(cluster: &Cluster) -> Result<PathBuf, JobError> {
         Ok(Self::folder_of(cluster)?.join("journal"))
     }
 
-    /// Hosts that were trusted on the first contact.
+    /// Returns the file of hosts that were trusted on first use.
     pub fn known_hosts(&self) -> PathBuf {
         self.folder.join("known_hosts")
     }
@@ -142,17 +141,17 @@ impl Site {
         self.folder.join("kubeconfig")
     }
 
-    /// The store of a cluster's site, whether it is there or not; nothing is made.
+    /// Returns the path of a cluster's bundle store, without creating it.
     pub fn bundle_store_of(cluster: &Cluster) -> Result<PathBuf, JobError> {
         Ok(Self::folder_of(cluster)?.join(STORE))
     }
 
-    /// What was delivered, by digest.
+    /// Returns the store of delivered content, addressed by digest.
     pub fn bundle_store(&self) -> PathBuf {
         self.folder.join(STORE)
     }
 
-    /// Removes the operator's kubeconfig after its cluster.
+    /// Removes the operator's kubeconfig after its cluster was deleted.
     pub fn forget_kubeconfig(&self) -> Result<(), JobError> {
         let path = self.kubeconfig();
         match std::fs::remove_file(&path) {
@@ -168,7 +167,7 @@ impl Site {
         self.folder.join("programs")
     }
 
-    /// Where Helm keeps files for such a cluster, and what releases are made from.
+    /// Returns the directory with Helm's files and the release sources, for a cluster that `kk` did not install.
     pub fn helm_folder(&self) -> Result<PathBuf, JobError> {
         let folder = self.folder.join("applications");
         store::private_folder(&folder)
@@ -185,12 +184,12 @@ impl Site {
         self.folder.join("pki")
     }
 
-    /// All keys of the site; what is missing is made and kept.
+    /// Returns all keys of the site, generating and storing any that are missing.
     pub fn keys(&self, cluster: &Cluster) -> Result<Keys, JobError> {
         self.renewed_keys(cluster, &Renew::default(), NewKeys::Keep)
     }
 
-    /// Makes the authorities of a cluster that `kk` did not make the site's own.
+    /// Stores the CAs of a cluster that `kk` did not install as the site's own.
     pub fn adopt(&self, authorities: Adopted) -> Result<(), JobError> {
         authorities.keep(&store::SecretFolder(self.keys_folder())).map_err(|source| {
             JobError::new(Kind::Preflight, "the cluster's CAs cannot be adopted; no host was changed")
@@ -199,7 +198,7 @@ impl Site {
         })
     }
 
-    /// All keys of the site, of which those are recreated that `renew` names.
+    /// Returns all keys of the site, recreating those that `renew` names.
     pub fn renewed_keys(&self, cluster: &Cluster, renew: &Renew, new: NewKeys) -> Result<Keys, JobError> {
         self.prepared_keys(cluster, new, |store| Keys::renewed(cluster, store, renew))
     }
@@ -220,12 +219,12 @@ impl Site {
         Ok(keys)
     }
 
-    /// The rotation of the site's authorities that is under way.
+    /// Returns the CA rotation in progress, if any.
     pub fn rotation(&self) -> Result<Option<Rotation>, JobError> {
         Rotation::load(&store::SecretFolder(self.keys_folder())).map_err(no_keys)
     }
 
-    /// All keys of the site as the present pass of a rotation has them.
+    /// Returns all keys of the site for the current pass of a rotation.
     pub fn rotated_keys(&self, cluster: &Cluster, rotation: &Rotation, new: NewKeys) -> Result<Keys, JobError> {
         self.prepared_keys(cluster, new, |store| {
             rotation.keep(store)?;
@@ -233,12 +232,12 @@ impl Site {
         })
     }
 
-    /// Removes what an earlier rotation left, before another one begins.
+    /// Removes the leftovers of an earlier rotation before a new one starts.
     pub fn clear_rotation(&self, rotation: &Rotation) -> Result<(), JobError> {
         rotation.clear(&store::SecretFolder(self.keys_folder())).map_err(no_keys)
     }
 
-    /// Gives up the rotation that is under way: the hosts that it was for are bare.
+    /// Abandons the rotation in progress, because its hosts are bare.
     pub fn abandon_rotation(&self) -> Result<(), JobError> {
         match self.rotation()? {
             Some(rotation) => rotation.abandon(&store::SecretFolder(self.keys_folder())).map_err(no_keys),
@@ -246,30 +245,30 @@ impl Site {
         }
     }
 
-    /// Ends a rotation whose last pass all hosts have gone through.
+    /// Ends a rotation after all hosts have completed its last pass.
     pub fn end_rotation(&self, rotation: &Rotation) -> Result<(), JobError> {
         rotation.end(&store::SecretFolder(self.keys_folder())).map_err(no_keys)
     }
 
-    /// The authority of Kubernetes and the operator's own pair, which is recreated in its last week.
+    /// Returns the Kubernetes CA and the operator's own key pair, which is renewed if it expires within a week.
     pub fn operators_keys(&self) -> Result<(Pair, Pair), JobError> {
         Keys::operators(&store::SecretFolder(self.keys_folder()))
             .map_err(|source| JobError::new(Kind::Internal, "cannot prepare the operator's keys").because(source))
     }
 
-    /// A certificate that is kept under this name, such as `etcd-ca`, with its path.
+    /// Returns the stored certificate with this name, such as `etcd-ca`, and its path.
     pub fn kept_certificate(&self, name: &str) -> (PathBuf, std::io::Result<String>) {
         let path = self.keys_folder().join(format!("{name}.crt"));
         let text = disk::read_text(&path, DocumentKind::Certificates);
         (path, text)
     }
 
-    /// The registry's accounts: from the cluster file, or made once and kept.
+    /// Returns the registry's accounts: from the cluster file, or generated once and stored.
     pub fn registry_accounts(&self, cluster: &Cluster) -> Result<RegistryAccounts, JobError> {
         secrets::registry_accounts(cluster, &store::SecretFolder(self.keys_folder()))
     }
 
-    /// Who may see the pages of monitoring, and how these show themselves.
+    /// Returns the accounts and the certificate of the monitoring UI.
     pub fn pages(&self, cluster: &Cluster) -> Result<MonitoringPages, JobError> {
         let store = store::SecretFolder(self.keys_folder());
         let [admin, viewer] = secrets::pages(&store)?;
@@ -292,7 +291,7 @@ impl Site {
         pair.map_err(no_keys)
     }
 
-    /// Where the password of the account `admin` for these pages is.
+    /// Returns the path of the password file for the monitoring UI's `admin` account.
     pub fn monitoring_password(&self) -> PathBuf {
         self.keys_folder().join("monitoring.password")
     }

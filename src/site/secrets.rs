@@ -1,4 +1,4 @@
-//! Passwords and tokens: from the cluster file, or random and kept. None has a default value.
+//! Passwords and tokens: from the cluster file, or random and stored. None has a default value.
 
 use ring::rand::{SecureRandom, SystemRandom};
 use secrecy::{ExposeSecret, SecretString};
@@ -10,14 +10,14 @@ use crate::install::certs::KeyStore;
 use crate::install::registry::harbor;
 use crate::install::{Account, HarborSecrets, RegistryAccounts};
 
-/// Of bcrypt, for passwords that people may have chosen: about 50 ms a login.
+/// The bcrypt cost for passwords that users may have chosen: about 50 ms per login.
 const COST: u32 = 10;
 
-/// The cost of bcrypt for a random password, which nobody finds by trying. The registry checks the password at each request of each
-/// node.
+/// The bcrypt cost for random passwords, which cannot be guessed. It is low because the registry checks the password on every request of
+/// every node.
 const COST_OF_RANDOM: u32 = 5;
 
-/// Lower-case letters and digits, as bootstrap tokens want them (Kubernetes, "Bootstrap Tokens": `[a-z0-9]`).
+/// Lower-case letters and digits, as bootstrap tokens require (Kubernetes, "Bootstrap Tokens": `[a-z0-9]`).
 const ALPHABET: &[u8] = b"abcdefghijklmnopqrstuvwxyz0123456789";
 
 /// For passwords that must have capital letters too.
@@ -39,12 +39,12 @@ pub fn registry_accounts(cluster: &Cluster, store: &SecretFolder) -> Result<Regi
     })
 }
 
-/// The accounts for the pages of monitoring: one that sees all and silences alerts, and one that sees all.
+/// Returns the monitoring UI's accounts: one that can view everything and silence alerts, and one that can only view.
 pub fn pages(store: &SecretFolder) -> Result<[Account; 2], JobError> {
     Ok([account(store, "monitoring", "admin", None)?, account(store, "monitoring-viewer", "viewer", None)?])
 }
 
-/// Harbor keeps its accounts itself. Its administrator is the account of the cluster file; `kk` and nodes have robot accounts.
+/// Harbor manages its own accounts. Its administrator is the cluster file's account; `kk` and nodes have robot accounts.
 fn harbor_accounts(
     store: &SecretFolder,
     admin: Option<SecretString>,
@@ -66,7 +66,7 @@ fn harbor_accounts(
         password,
         htpasswd: SecretString::default(),
     };
-    // Harbor keeps the password that it began with, until it is told of another one.
+    // Harbor keeps its initial password until it is explicitly changed.
     let admin_file = format!("{}.password", harbor::ADMIN_FILE);
     let before = load(store, &admin_file)?.map(|text| text.trim_end().to_owned());
     let admin = password("admin", admin)?;
@@ -88,8 +88,8 @@ fn or<'a>(name: &'a str, default: &'a str) -> &'a str {
     if name.is_empty() { default } else { name }
 }
 
-/// One account, with its files in the store. The bcrypt hash has a random salt and is kept, so that the file on the host
-/// stays the same.
+/// Returns one account, with its files in the store. The bcrypt hash has a random salt, so it is stored to keep the file on the host
+/// unchanged.
 fn account(
     store: &SecretFolder,
     file: &str,
@@ -121,7 +121,7 @@ fn fits(line: &str, username: &str, password: &SecretString) -> bool {
         .is_some_and(|(name, hash)| name == username && bcrypt::verify(password.expose_secret(), hash).unwrap_or(false))
 }
 
-/// What the file holds; where there is none, what is made now.
+/// Returns the file's content, generating it if the file does not exist.
 fn kept(
     store: &SecretFolder,
     file: &str,
@@ -145,7 +145,7 @@ pub fn password() -> Result<SecretString, JobError> {
     random_text(24, WITH_CAPITALS).map(SecretString::from)
 }
 
-/// Random letters of an alphabet; bytes that would favour some of them are drawn again.
+/// Returns random letters from an alphabet. Bytes that would bias the result are redrawn.
 fn random_text(length: usize, alphabet: &[u8]) -> Result<String, JobError> {
     let random = SystemRandom::new();
     let mut text = String::with_capacity(length);

@@ -1,5 +1,5 @@
-//! Hosts that a command does without: workers where the user allows it (`--skip-failed-hosts`), and any host that is down where a command
-//! needs one control plane alone.
+//! Hosts that a command skips: workers if the user allows it (`--skip-failed-hosts`), and any host that is down if the command needs only
+//! one control plane.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,16 +8,16 @@ use crate::error::{JobError, Kind};
 use crate::event::{Event, Events};
 use crate::run::SkipPolicy;
 
-/// Who may be left out, and who has been.
+/// The hosts that may be skipped, and those that have been.
 #[derive(Debug, Default)]
 pub struct FailedHosts {
     may: BTreeSet<String>,
-    /// Host → why.
+    /// Host → reason.
     hosts: BTreeMap<String, String>,
 }
 
 impl FailedHosts {
-    /// Hosts that are workers and nothing else, if leaving out is allowed; the cluster stands without them.
+    /// If `allowed`, hosts that are only workers may be skipped, because the cluster runs without them.
     pub fn of(cluster: &Cluster, allowed: bool) -> Self {
         let needed = |name: &str| {
             [Role::ControlPlane, Role::Etcd, Role::Registry].iter().any(|role| cluster.has_role(name, *role))
@@ -26,49 +26,48 @@ impl FailedHosts {
         Self { may: workers.filter(|name| allowed && !needed(name)).collect(), hosts: BTreeMap::new() }
     }
 
-    /// Any host may be skipped: for what one control plane does for all, such as bringing an application back at night.
+    /// Any host may be skipped. For work that needs only one control plane, such as restoring an application at night.
     pub fn any_host(cluster: &Cluster) -> Self {
         Self { may: cluster.spec.hosts.iter().map(|host| host.name.clone()).collect(), hosts: BTreeMap::new() }
     }
 
-    /// From now on no further host is skipped: those that answer have to do their part.
+    /// Forbids skipping further hosts: those that respond must do their part.
     pub fn skip_no_more(&mut self) {
         self.may.clear();
     }
 
-    /// Whether the command can do without this host.
     pub fn may_skip(&self, host: &str) -> bool {
         self.may.contains(host)
     }
 
-    /// Goes on without a host, and says so.
+    /// Skips a host, with a warning.
     pub fn skip(&mut self, host: &str, why: &str, events: &Events) {
         events.emit(Event::Warning { message: format!("{host} is left out: {why}") });
         self.hosts.insert(host.to_owned(), why.to_owned());
     }
 
-    /// Adds those that a run has skipped, which has said so.
+    /// Adds the hosts that a run has skipped and already reported.
     pub fn add_failed(&mut self, hosts: &BTreeMap<String, String>) {
         self.hosts.extend(hosts.clone());
     }
 
-    /// Who has been left out.
+    /// Returns the names of the skipped hosts.
     pub fn names(&self) -> BTreeSet<String> {
         self.hosts.keys().cloned().collect()
     }
 
-    /// What a run of a plan is told of them. At most so many more may fail; `None`: all that may.
+    /// Returns the policy for running a plan. At most `most` more hosts may fail; `None` allows all that may be skipped.
     pub fn skip_policy(&self, most: Option<usize>) -> SkipPolicy {
         SkipPolicy { may_fail: self.may.clone(), most, absent: self.names() }
     }
 
-    /// Host → why.
+    /// Host → reason.
     pub fn reasons(&self) -> BTreeMap<String, String> {
         self.hosts.clone()
     }
 }
 
-/// What a command ends with that has left hosts out: an error that lists them.
+/// Returns an error that lists the skipped hosts, if there are any.
 pub fn verdict(left_out: &BTreeMap<String, String>) -> Result<(), JobError> {
     if left_out.is_empty() {
         return Ok(());

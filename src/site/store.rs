@@ -1,4 +1,4 @@
-//! Files of the site: readable by the operator alone, whole or not there.
+//! The site's files: readable only by the operator, and written atomically.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -35,15 +35,15 @@ impl KeyStore for SecretFolder {
     }
 }
 
-/// What would be kept in a directory, and is not.
+/// An in-memory overlay on a directory. Writes never reach the disk.
 pub struct FolderDraft {
     folder: SecretFolder,
-    /// `None`: it was removed.
+    /// `None` marks a removed file.
     written: RefCell<BTreeMap<String, Option<SecretString>>>,
 }
 
 impl FolderDraft {
-    /// Over what is in a directory.
+    /// Creates an empty overlay on a directory.
     pub fn over(folder: SecretFolder) -> Self {
         Self { folder, written: RefCell::default() }
     }
@@ -73,7 +73,7 @@ pub fn private_folder(path: &Path) -> io::Result<()> {
     disk::own_folder(path, FileAccess::Private)
 }
 
-/// Writes a file with mode 0600: beside its place, through to the disk, then renamed.
+/// Writes a file with mode 0600 atomically: to a temporary file, synced, then renamed.
 pub fn write_private(path: &Path, text: &SecretString) -> io::Result<()> {
     disk::replace_synced(path, text.expose_secret().as_bytes(), FileAccess::Private)
 }

@@ -1,4 +1,4 @@
-//! Certificates that the cluster file brings: for registries, for Harbor's storage, and for an etcd that somebody else runs.
+//! Certificates supplied in the cluster file: for registries, for Harbor's storage, and for an external etcd.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -14,8 +14,8 @@ use crate::image::tls::RegistryTls;
 use crate::install::certs::{Keys, Pair, Supplied};
 use crate::install::registry::{is_generated, names_of_clients, supplied_certificate};
 
-/// Adds them to the keys of a site, and puts them in the place of its own, whatever they say: a cluster whose certificate has expired
-/// can still be looked at.
+/// Adds the supplied certificates to a site's keys, replacing its own. Does not validate them, so that a cluster with an expired
+/// certificate can still be inspected.
 pub(super) fn add(keys: &mut Keys, cluster: &Cluster) -> Result<(), JobError> {
     keys.registries = registries(cluster)?;
     keys.storage_ca = storage_ca(cluster)?;
@@ -29,7 +29,7 @@ pub(super) fn add(keys: &mut Keys, cluster: &Cluster) -> Result<(), JobError> {
 /// The certificates that the cluster file names for registries.
 fn registries(cluster: &Cluster) -> Result<BTreeMap<String, RegistryTls>, JobError> {
     let folder = cluster.path.parent().unwrap_or(Path::new(""));
-    // What the registry shows that kk installs is no certificate of a client: see [`supplied_certificate`].
+    // The certificate of the registry that kk installs is a server certificate, not a client's: see [`supplied_certificate`].
     let own = cluster.registry_name().filter(|_| !cluster.registry_hosts().is_empty());
     let others = cluster.spec.registry.auths.iter().filter(|(name, _)| own.as_ref() != Some(name));
     let named = others.map(|(name, auth)| {
@@ -45,7 +45,7 @@ fn registries(cluster: &Cluster) -> Result<BTreeMap<String, RegistryTls>, JobErr
     named.collect()
 }
 
-/// The CA of the service in which Harbor keeps images.
+/// Returns the CA of Harbor's image storage service.
 fn storage_ca(cluster: &Cluster) -> Result<Option<String>, JobError> {
     let named = cluster.spec.registry.harbor.bucket().map(|s3| s3.ca_file.as_str());
     let Some(file) = named.filter(|file| !file.is_empty()) else { return Ok(None) };
@@ -56,7 +56,7 @@ fn storage_ca(cluster: &Cluster) -> Result<Option<String>, JobError> {
     })
 }
 
-/// The CA of an etcd that somebody else runs, and what API servers show to it.
+/// Loads the CA of an external etcd, and the API servers' client certificate for it.
 fn external_etcd(keys: &mut Keys, cluster: &Cluster) -> Result<(), JobError> {
     let external = &cluster.spec.etcd.external;
     if cluster.spec.etcd.kind != EtcdKind::External || external.ca_file.is_empty() {
@@ -75,7 +75,7 @@ fn external_etcd(keys: &mut Keys, cluster: &Cluster) -> Result<(), JobError> {
     Ok(())
 }
 
-/// Refuses a certificate that the registry's clients would not accept. For commands that install it, before they connect to a host.
+/// Rejects a certificate that the registry's clients would not accept. Commands that install it call this before they connect to a host.
 pub fn refuse_unfit(cluster: &Cluster) -> Result<(), JobError> {
     let Some((name, auth)) = supplied_certificate(cluster) else { return Ok(()) };
     let now = u64::try_from(OffsetDateTime::now_utc().unix_timestamp()).unwrap_or_default();
@@ -86,7 +86,7 @@ pub fn refuse_unfit(cluster: &Cluster) -> Result<(), JobError> {
     })
 }
 
-/// Says that `kk` leaves this certificate alone, where there is one.
+/// Returns a note that `kk` does not manage the supplied certificate, if there is one.
 pub fn left_alone(cluster: &Cluster) -> Option<String> {
     let (name, _) = supplied_certificate(cluster)?;
     Some(format!(
@@ -102,7 +102,7 @@ fn read(cluster: &Cluster, name: &str, auth: &RegistryAuth) -> Result<Supplied, 
     };
     let mut auth = auth.clone();
     if is_generated(name, &auth) {
-        // KubeKey may have left certificates of its own there.
+        // KubeKey may have left its own certificates there.
         auth.certs_path.clear();
     }
     let tls = registry_tls::read(&auth, cluster.path.parent().unwrap_or(Path::new(""))).map_err(fail)?;
@@ -125,7 +125,7 @@ mod tests {
     use crate::install::certs::{CertificateRequest, Usage, authority, leaf};
     use crate::site::Site;
 
-    /// A cluster file beside the certificate of a company.
+    /// Creates a cluster file next to a company certificate.
     fn site(names: &[&str], auth: &str) -> (tempfile::TempDir, Cluster, Pair, Pair) {
         let folder = tempfile::tempdir().unwrap();
         let ca = authority("company-ca").unwrap();
@@ -174,7 +174,7 @@ mod tests {
 
     #[test]
     fn without_one_it_shows_that_of_the_site() {
-        // As KubeKey writes it: nobody's certificates are there.
+        // As KubeKey writes it, with no certificates at that path.
         let (_folder, cluster, ..) = site(&["hub.example"], "certsPath: /etc/docker/certs.d/hub.example");
         refuse_unfit(&cluster).unwrap();
         let keys = Site::open(&cluster).unwrap().keys(&cluster).unwrap();

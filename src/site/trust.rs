@@ -32,7 +32,7 @@ pub struct TrustRecord {
 }
 
 impl TrustRecord {
-    /// The record of a site whose directory may not be there yet.
+    /// Reads the record of a site whose directory may not exist yet.
     pub fn of(cluster: &Cluster) -> Result<Self, JobError> {
         Self::read(Site::folder_of(cluster)?.join(FILE))
     }
@@ -52,7 +52,7 @@ impl TrustRecord {
         })
     }
 
-    /// The endorsements that were accepted. One that cannot be read any more is none.
+    /// Returns the accepted endorsements, skipping any that no longer parse.
     pub fn endorsements(&self) -> Vec<Endorsement> {
         self.endorsements
             .iter()
@@ -61,7 +61,7 @@ impl TrustRecord {
             .collect()
     }
 
-    /// Remembers an endorsement; the same one once.
+    /// Records an endorsement, unless it is already recorded.
     pub fn remember(&mut self, word: &Endorsement) {
         let text = word.text();
         if !self.endorsements.contains(&text) {
@@ -71,7 +71,7 @@ impl TrustRecord {
 }
 
 impl Site {
-    /// Changes what the site remembers.
+    /// Updates the site's trust record.
     pub fn remember(&self, change: impl FnOnce(&mut TrustRecord)) -> Result<(), JobError> {
         let path = self.folder.join(FILE);
         let before = TrustRecord::read(path.clone())?;

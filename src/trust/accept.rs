@@ -1,40 +1,40 @@
-//! Whether a signature is by somebody who is trusted, or whom somebody trusted vouched for.
+//! Decides whether a signature is from a trusted key, or from a key that a trusted one endorsed.
 
 use super::endorsement::Endorsement;
 use super::public_key::PublicKey;
 use super::signature::SignatureError;
 use super::signature_file::SignatureFile;
 
-/// More endorsements than this between a trusted key and the signer are not followed.
+/// Maximum number of endorsements between a trusted key and the signer.
 pub const LONGEST_CHAIN: usize = 8;
 
-/// A signature that fits and is by an accepted key.
+/// A valid signature from an accepted key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Accepted {
     /// The key that signed, under the name by which it is trusted or endorsed.
     pub signer: PublicKey,
-    /// From a trusted key to the signer; empty where the signer is trusted itself.
+    /// From a trusted key to the signer; empty if the signer itself is trusted.
     pub chain: Vec<Endorsement>,
     /// The trusted key from which the chain begins.
     pub trusted: PublicKey,
 }
 
 impl Accepted {
-    /// The keys that lead to the signer, the trusted one first; none where the signer is trusted itself.
+    /// Returns the keys that lead to the signer, the trusted one first. Empty if the signer itself is trusted.
     pub fn vouchers(&self) -> Vec<PublicKey> {
         let Some((_, before)) = self.chain.split_last() else { return Vec::new() };
         std::iter::once(&self.trusted).chain(before.iter().map(Endorsement::key)).cloned().collect()
     }
 }
 
-/// Whom somebody trusts.
+/// A trust policy.
 #[derive(Clone, Debug, Default)]
 pub struct TrustedSigners {
     /// Keys that may sign.
     pub trusted: Vec<PublicKey>,
     /// Endorsements that were accepted before.
     pub known: Vec<Endorsement>,
-    /// Keys that may neither sign nor vouch, whoever vouches for them.
+    /// Keys that may neither sign nor endorse, even if they are endorsed.
     pub revoked: Vec<PublicKey>,
 }
 
@@ -58,10 +58,10 @@ pub enum SignatureRefusal {
     Signature(#[from] SignatureError),
 }
 
-/// Accepts a signature over `message` by one of the trusted keys, or by one that they vouch for through the
-/// endorsements of the file and those that are known already, at most [`LONGEST_CHAIN`] in a row.
+/// Accepts a signature over `message` from a trusted key, or from a key that one endorses through at most [`LONGEST_CHAIN`] endorsements,
+/// taken from the file or already known.
 ///
-/// Only endorsements that begin at a trusted key are looked at, so those of strangers cost nothing.
+/// Only chains that start at a trusted key are checked, so unrelated endorsements cost nothing.
 pub fn accept(file: &SignatureFile, message: &[u8], trust: &TrustedSigners) -> Result<Accepted, SignatureRefusal> {
     let signer = file.signature.signer();
     let start = |key: &PublicKey| Reached { key: key.clone(), chain: Vec::new(), trusted: key.clone() };

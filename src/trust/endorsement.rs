@@ -1,13 +1,13 @@
-//! An old key's word for a new one, so that sites need not be told of each new key.
+//! An old key's endorsement of a new one, so that sites need not be given each new key.
 //!
-//! As text: an armoured signature for [`Namespace::Key`] over the new key's line and its newline, and after it that
-//! line. `ssh-keygen -Y verify -n kk-key` checks it against the new `.pub` file: what follows a signature is ignored.
+//! Text format: an armoured signature for [`Namespace::Key`] over the new key's line and its newline, followed by that line. `ssh-keygen -Y
+//! verify -n kk-key` verifies it against the new `.pub` file, because it ignores what follows a signature.
 
 use super::public_key::{PublicKey, PublicKeyError};
 use super::signature::{Namespace, Signature, SignatureError};
 use super::signing_key::{SigningKey, SigningKeyError};
 
-/// One key's word for another.
+/// One key's endorsement of another.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Endorsement {
     key: PublicKey,
@@ -26,7 +26,7 @@ pub enum EndorsementError {
 }
 
 impl Endorsement {
-    /// The word of `old` for `new`.
+    /// Endorses `new` with `old`.
     pub fn sign(old: &SigningKey, new: &PublicKey) -> Result<Self, SigningKeyError> {
         let signature = old.sign(Namespace::Key, message(new).as_bytes())?;
         Ok(Self { key: new.clone(), signature })
@@ -36,14 +36,14 @@ impl Endorsement {
     pub(super) fn parse(block: &str, line: &str) -> Result<Self, EndorsementError> {
         let signature = Signature::parse(block, Namespace::Key)?;
         let key = PublicKey::parse(line)?;
-        // The line is what is signed: no other spelling of the same key.
+        // The exact line is signed, so reject any other encoding of the same key.
         if key.line() != line {
             return Err(EndorsementError::Line);
         }
         Ok(Self { key, signature })
     }
 
-    /// The endorsed key. True only once [`Endorsement::check`] said so.
+    /// The endorsed key. Unverified until [`Endorsement::check`] succeeds.
     pub fn key(&self) -> &PublicKey {
         &self.key
     }
@@ -53,18 +53,18 @@ impl Endorsement {
         self.signature.signer()
     }
 
-    /// Whether the old key gave its word for this very line.
+    /// Verifies that the old key signed exactly this line.
     pub fn check(&self) -> Result<(), SignatureError> {
         self.signature.check(message(&self.key).as_bytes())
     }
 
-    /// As it stands in a file.
+    /// Returns the text for a file.
     pub fn text(&self) -> String {
         format!("{}{}", self.signature.armored(), message(&self.key))
     }
 }
 
-/// What is signed: the content of the new key's `.pub` file.
+/// Returns the signed message: the content of the new key's `.pub` file.
 fn message(key: &PublicKey) -> String {
     format!("{}\n", key.line())
 }

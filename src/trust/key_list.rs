@@ -4,7 +4,7 @@
 use super::public_key::{PublicKey, PublicKeyError};
 use super::signature::Namespace;
 
-/// A line that names no key.
+/// An invalid line in a key list.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum KeyListError {
     #[error("line {line}: {source}")]
@@ -15,8 +15,8 @@ pub enum KeyListError {
     Empty,
 }
 
-/// The keys of such a file that may sign for this namespace. Comments and empty lines are passed over; in an
-/// allowed-signers file a key is called by its principals.
+/// Returns the file's keys that may sign for this namespace. Skips comments and empty lines. In an allowed-signers file, a key is named
+/// after its principals.
 pub fn key_list(text: &str, namespace: Namespace) -> Result<Vec<PublicKey>, KeyListError> {
     if text.contains("PRIVATE KEY-----") {
         return Err(KeyListError::Key { line: 1, source: PublicKeyError::Private });
@@ -51,7 +51,7 @@ fn one(line: &str, namespace: Namespace, number: usize) -> Result<Option<PublicK
         let unknown = || KeyListError::Option { line: number, option: (*options).to_owned() };
         let value = options.strip_prefix("namespaces=").ok_or_else(unknown)?;
         let value = value.strip_prefix('"').and_then(|value| value.strip_suffix('"')).ok_or_else(unknown)?;
-        // A quote within means that another option follows.
+        // A quote inside the value means that another option follows.
         if value.contains(['"', '*', '?', '!']) {
             return Err(unknown());
         }
@@ -61,7 +61,7 @@ fn one(line: &str, namespace: Namespace, number: usize) -> Result<Option<PublicK
     Ok(allowed.then(|| key.called(principals)))
 }
 
-/// The words of a line and where they begin; quoted spaces do not part them.
+/// Splits a line into words with their offsets. Quoted spaces do not split.
 fn words(line: &str) -> Vec<(usize, &str)> {
     let mut found = Vec::new();
     let mut start = None;

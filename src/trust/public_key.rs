@@ -1,4 +1,4 @@
-//! The public half of a key, as a line that ssh-keygen writes.
+//! A public key, in the line format of ssh-keygen.
 
 use std::fmt;
 
@@ -12,10 +12,10 @@ pub struct PublicKey {
     comment: String,
 }
 
-/// No line with a key is longer than this many bytes.
+/// Maximum length of a key line, in bytes.
 const LONGEST_LINE: usize = 4096;
 
-/// Why a line is not a key to trust.
+/// Why a line is not a usable public key.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PublicKeyError {
     #[error("it is not a public key: expected ssh-ed25519, the key in base64, and a name for it")]
@@ -41,7 +41,7 @@ impl PublicKey {
         Ok(Self::of(key.key_data())?.called(comment))
     }
 
-    /// The key in a document of OpenSSH's.
+    /// Converts OpenSSH key data.
     pub(super) fn of(data: &KeyData) -> Result<Self, PublicKeyError> {
         match data {
             KeyData::Ed25519(key) => Ok(Self { point: key.0, comment: String::new() }),
@@ -55,12 +55,12 @@ impl PublicKey {
         self
     }
 
-    /// What its maker calls it; empty where it has no name.
+    /// Returns the key's name; empty if it has none.
     pub fn comment(&self) -> &str {
         &self.comment
     }
 
-    /// Whether it is the same key, whatever it is called.
+    /// Whether both are the same key, ignoring their names.
     pub fn is(&self, other: &Self) -> bool {
         self.point == other.point
     }
@@ -70,7 +70,7 @@ impl PublicKey {
         self.data().fingerprint(HashAlg::Sha256).to_string()
     }
 
-    /// The line of the file that ends with `.pub`, without the newline.
+    /// Returns the line of the `.pub` file, without the newline.
     pub fn line(&self) -> String {
         // Encoding 32 bytes into memory cannot fail.
         let key = ssh_key::PublicKey::new(self.data(), "").to_openssh().unwrap_or_default();
@@ -83,7 +83,7 @@ impl PublicKey {
 }
 
 impl fmt::Display for PublicKey {
-    /// The fingerprint, and the name where there is one.
+    /// The fingerprint, and the name if there is one.
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(&self.fingerprint())?;
         if self.comment.is_empty() { Ok(()) } else { write!(formatter, " ({})", self.comment) }

@@ -5,16 +5,16 @@ use russh::keys::ssh_key::{self, Algorithm, HashAlg, LineEnding, SshSig};
 use super::public_key::{PublicKey, PublicKeyError};
 use crate::printable;
 
-/// What a signature is meant for; one that was made for something else never fits.
+/// The purpose of a signature. One made for another purpose never verifies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Namespace {
     /// The bytes of `bundle.json`.
     Bundle,
     /// The line of a new public key, with its newline.
     Key,
-    /// What a site says of a delivery.
+    /// A site's receipt for a delivery.
     Receipt,
-    /// The bytes of a report for acceptance.
+    /// The bytes of an acceptance report.
     Report,
     /// The bytes of a saved plan.
     Plan,
@@ -23,7 +23,7 @@ pub enum Namespace {
 }
 
 impl Namespace {
-    /// As `ssh-keygen -Y verify -n` wants it.
+    /// Returns the name for `ssh-keygen -Y verify -n`.
     pub fn name(self) -> &'static str {
         match self {
             Self::Bundle => "kk-bundle",
@@ -36,7 +36,7 @@ impl Namespace {
     }
 }
 
-/// A signature whose form is right: ed25519 over SHA-512, for one namespace.
+/// A well-formed signature: ed25519 over SHA-512, for one namespace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Signature {
     inner: SshSig,
@@ -60,7 +60,7 @@ pub enum SignatureError {
 }
 
 impl Signature {
-    /// Reads one armoured block. Says nothing yet of whom it is by, or whether it fits anything.
+    /// Parses one armoured block. Verifies neither the signer nor the message.
     pub fn parse(block: &str, namespace: Namespace) -> Result<Self, SignatureError> {
         let inner = SshSig::from_pem(block).map_err(|_| SignatureError::Malformed)?;
         if inner.version() != SshSig::VERSION || !inner.reserved().is_empty() {
@@ -86,7 +86,7 @@ impl Signature {
         Self { inner, signer, namespace }
     }
 
-    /// A signature of which only the 64 bytes crossed.
+    /// Rebuilds a signature from its raw 64 bytes.
     pub(super) fn of_bytes(bytes: &[u8], signer: &PublicKey, namespace: Namespace) -> Result<Self, SignatureError> {
         let malformed = |_| SignatureError::Malformed;
         let bytes = ssh_key::Signature::new(Algorithm::Ed25519, bytes.to_vec()).map_err(malformed)?;
@@ -94,12 +94,12 @@ impl Signature {
         Ok(Self { inner, signer: signer.clone(), namespace })
     }
 
-    /// The key that it says it is by. True only once [`Signature::check`] said so.
+    /// The claimed signer. Unverified until [`Signature::check`] succeeds.
     pub fn signer(&self) -> &PublicKey {
         &self.signer
     }
 
-    /// Whether the signer made it over this message, for its namespace.
+    /// Verifies that the signer signed this message, for the signature's namespace.
     pub fn check(&self, message: &[u8]) -> Result<(), SignatureError> {
         let key = ssh_key::PublicKey::new(self.signer.data(), "");
         key.verify(self.namespace.name(), message, &self.inner)
@@ -116,7 +116,7 @@ impl Signature {
         text
     }
 
-    /// The bare 64 bytes.
+    /// The raw 64 bytes.
     pub(super) fn bytes(&self) -> &[u8] {
         self.inner.signature_bytes()
     }

@@ -3,16 +3,16 @@
 use super::endorsement::{Endorsement, EndorsementError};
 use super::signature::{Namespace, Signature, SignatureError};
 
-/// A file carries at most this many endorsements.
+/// Maximum number of endorsements in a file.
 pub const MOST_ENDORSEMENTS: usize = 16;
 
-/// No line of such a file is longer than this many bytes.
+/// Maximum length of a line, in bytes.
 const LONGEST_LINE: usize = 4096;
 
 const BEGIN: &str = "-----BEGIN SSH SIGNATURE-----";
 const END: &str = "-----END SSH SIGNATURE-----";
 
-/// What `bundle.sig` holds. Its form is right; whether anything of it is true, [`super::accept`] says.
+/// The content of `bundle.sig`. Well-formed, but not verified: [`super::accept`] does that.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SignatureFile {
     pub signature: Signature,
@@ -35,7 +35,7 @@ pub enum SignatureFileError {
 }
 
 impl SignatureFile {
-    /// Reads the content of `bundle.sig`. Any bytes may come; at most those of a bundle's front are worth giving.
+    /// Parses the content of `bundle.sig`. Accepts untrusted bytes; callers need not pass more than fits in a bundle's front.
     pub fn parse(bytes: &[u8]) -> Result<Self, SignatureFileError> {
         let text = std::str::from_utf8(bytes).map_err(|_| SignatureFileError::NotText)?;
         let (block, rest) = take_block(text).ok_or(SignatureFileError::Layout)?;
@@ -43,7 +43,7 @@ impl SignatureFile {
         Ok(Self { signature, endorsements: parse_endorsements(rest)? })
     }
 
-    /// Reads a file of endorsements alone, as `kk key endorse` writes it.
+    /// Parses a file with only endorsements, as `kk key endorse` writes it.
     pub fn parse_endorsements(bytes: &[u8]) -> Result<Vec<Endorsement>, SignatureFileError> {
         parse_endorsements(std::str::from_utf8(bytes).map_err(|_| SignatureFileError::NotText)?)
     }
@@ -73,7 +73,7 @@ fn parse_endorsements(mut text: &str) -> Result<Vec<Endorsement>, SignatureFileE
     Ok(found)
 }
 
-/// The armoured block that the text begins with, and what follows its newline.
+/// Splits a text into its leading armoured block and the rest after the newline.
 fn take_block(text: &str) -> Option<(&str, &str)> {
     if !text.starts_with(BEGIN) {
         return None;

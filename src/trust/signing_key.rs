@@ -1,4 +1,4 @@
-//! The secret half of a key, in a file as ssh-keygen makes it (openssh PROTOCOL.key).
+//! A private key, in the file format of ssh-keygen (openssh PROTOCOL.key).
 
 use ring::rand::{SecureRandom, SystemRandom};
 use russh::keys::ssh_key::private::{Ed25519Keypair, KeypairData};
@@ -8,13 +8,13 @@ use secrecy::{ExposeSecret, SecretString};
 use super::public_key::{PublicKey, PublicKeyError};
 use super::signature::{Namespace, Signature};
 
-/// Whoever has it can sign.
+/// A private key for signing.
 pub struct SigningKey {
     key: PrivateKey,
     public: PublicKey,
 }
 
-/// Why a key cannot be made or used. Never carries any of it.
+/// Why a key cannot be generated or used. Never includes key material.
 #[derive(Debug, thiserror::Error)]
 pub enum SigningKeyError {
     #[error("it is not a private key as ssh-keygen writes it")]
@@ -33,14 +33,14 @@ pub enum SigningKeyError {
     Failed,
 }
 
-/// Rounds of bcrypt that turn a passphrase into a key, as ssh-keygen has them since OpenSSH 9.4.
+/// The bcrypt rounds that derive a key from a passphrase, as in ssh-keygen since OpenSSH 9.4.
 const ROUNDS: u32 = 24;
 
-/// More rounds than this are not waited for: a key file may say any number, and each takes some milliseconds.
+/// Maximum rounds accepted. A key file can specify any number, and each takes a few milliseconds.
 const MOST_ROUNDS: u32 = 2048;
 
 impl SigningKey {
-    /// A new key. The comment is how others will call it.
+    /// Generates a key. The comment is the name under which others see it.
     pub fn generate(comment: &str) -> Result<Self, SigningKeyError> {
         let seed = random::<32>()?;
         let data = KeypairData::Ed25519(Ed25519Keypair::from_seed(&seed));
@@ -48,14 +48,14 @@ impl SigningKey {
         Self::of(key)
     }
 
-    /// Reads a key file. Without a passphrase an encrypted one is [`SigningKeyError::Encrypted`].
+    /// Parses a key file. Fails with [`SigningKeyError::Encrypted`] if it is encrypted and no passphrase is given.
     pub fn read(text: &SecretString, passphrase: Option<&SecretString>) -> Result<Self, SigningKeyError> {
         let text = text.expose_secret();
         if PublicKey::parse(text).is_ok() {
             return Err(SigningKeyError::Public);
         }
         let mut key = PrivateKey::from_openssh(text).map_err(|_| SigningKeyError::Malformed)?;
-        // An encrypted file of another type is not worth a passphrase.
+        // Reject other key types before asking for a passphrase.
         PublicKey::of(key.public_key().key_data()).map_err(algorithm)?;
         if key.is_encrypted() {
             if matches!(key.kdf(), Kdf::Bcrypt { rounds, .. } if *rounds > MOST_ROUNDS) {
@@ -73,7 +73,7 @@ impl SigningKey {
         Ok(Self { public: public.called(&comment), key })
     }
 
-    /// The file's text, encrypted where there is a passphrase.
+    /// Returns the file's text, encrypted if there is a passphrase.
     pub fn to_text(&self, passphrase: Option<&SecretString>) -> Result<SecretString, SigningKeyError> {
         let failed = |_| SigningKeyError::Failed;
         let text = match passphrase {
@@ -95,7 +95,7 @@ impl SigningKey {
         &self.public
     }
 
-    /// Signs a message. The same message gives the same signature: ed25519 draws no random numbers.
+    /// Signs a message. ed25519 is deterministic, so the same message gives the same signature.
     pub fn sign(&self, namespace: Namespace, message: &[u8]) -> Result<Signature, SigningKeyError> {
         let signed = SshSig::sign(&self.key, namespace.name(), HashAlg::Sha512, message);
         Ok(Signature::of(signed.map_err(|_| SigningKeyError::Failed)?, self.public.clone(), namespace))

@@ -6,7 +6,7 @@ use crate::digest::Digest;
 pub const LIST: &str = "files.sha256";
 /// The signature of [`LIST`].
 pub const SIGNATURE: &str = "files.sha256.sig";
-/// The receipts of the site, one a line.
+/// The site's receipts, one per line.
 pub const RECEIPTS: &str = "site/receipts.txt";
 
 /// A line of the list.

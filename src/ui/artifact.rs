@@ -1,5 +1,5 @@
-//! What the commands of `kk artifact` tell: the content of a bundle and its images, what an export would fetch, what a push did, whether a
-//! bundle suffices for a cluster file, and where a bundle is served.
+//! The output of the `kk artifact` commands: a bundle's content and images, what an export would fetch, what a push did, whether a bundle
+//! suffices for a cluster file, and where a bundle is served.
 
 use super::table;
 use crate::image::error::few;
@@ -15,7 +15,7 @@ use crate::oci::Artifact;
 use crate::quantity::{bytes, seconds};
 use crate::say;
 
-/// One line an image.
+/// One line for each image.
 pub fn images(images: &[ListedImage]) -> String {
     let rows = images.iter().map(|image| {
         let platforms = image.platforms.iter().map(|one| one.platform.as_str());
@@ -24,7 +24,7 @@ pub fn images(images: &[ListedImage]) -> String {
     table(&["image", "platforms", "digest", "size"], rows).trim_end().to_owned()
 }
 
-/// What an image runs on; for what runs nowhere, what it is.
+/// Returns an image's platforms, or its artifact type if it has none.
 pub(super) fn kind<'a>(platforms: impl Iterator<Item = &'a str>, artifacts: &[Artifact]) -> String {
     let platforms: Vec<&str> = platforms.collect();
     if !platforms.is_empty() {
@@ -36,7 +36,7 @@ pub(super) fn kind<'a>(platforms: impl Iterator<Item = &'a str>, artifacts: &[Ar
     types.join(", ")
 }
 
-/// What is missing after a dry run, one a line; else what was sent.
+/// Lists the missing images after a dry run, one per line. Otherwise reports what was pushed.
 pub fn pushed(outcome: &ImagesPushOutcome) -> String {
     let (registry, missing, images) = (&outcome.registry, outcome.missing.len(), outcome.images);
     let mut out = match (outcome.dry_run, missing) {
@@ -54,7 +54,7 @@ pub fn pushed(outcome: &ImagesPushOutcome) -> String {
     message(&out).into_owned()
 }
 
-/// Images that some registries do not take, and what helps.
+/// Lists the images that some registries reject, with a hint.
 pub(super) fn partial(images: &[PartialImage]) -> String {
     let mut out =
         "A registry that checks indexes, such as Harbor, rejects these images, which are named by digest:\n".to_owned();
@@ -111,7 +111,7 @@ pub fn contents(contents: &BundleSummary) -> String {
     out + &message(&totals)
 }
 
-/// What is here, what is missing, and the next command.
+/// Lists what is present, what is missing, and the next command.
 pub fn converted(converted: &Converted) -> String {
     let Converted { manifest, images, components, missing, packages } = converted;
     let file = manifest.display();
@@ -176,7 +176,7 @@ pub fn forecast(forecast: &Forecast) -> String {
     (out + &message(&sums)).trim_end().to_owned()
 }
 
-/// Where it is, and a command and a setting to copy.
+/// Shows the address, with a command and a setting to copy.
 pub fn serving(serving: &Serving) -> String {
     let images = match serving.images {
         1 => say!("1 image"),
@@ -204,7 +204,7 @@ pub fn serving(serving: &Serving) -> String {
     message(&out).into_owned()
 }
 
-/// What is there, what is there for nothing, and what maybe needed.
+/// Lists what is present, what is unused, and what may be needed.
 pub fn sufficiency(checked: &CheckedClusterFile) -> String {
     let report = &checked.report;
     let told = |text: &str| word(text).into_owned();

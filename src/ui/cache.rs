@@ -1,4 +1,4 @@
-//! What the cache holds, as a table.
+//! The cache's content, as a table.
 
 use super::table;
 use crate::jobs::cache::Listing;

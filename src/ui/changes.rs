@@ -5,7 +5,7 @@ use crate::jobs::artifact::diff::Compared;
 use crate::language::{message, word};
 use crate::quantity::bytes;
 
-/// A list for each kind of thing that changed, and the bytes.
+/// A list for each kind of changed item, and the sizes.
 pub fn changes(compared: &Compared) -> String {
     let diff = &compared.diff;
     let mut out = String::new();
@@ -43,7 +43,7 @@ fn line(change: &ContentChange) -> String {
     }
 }
 
-/// A digest is shown as far as people compare it.
+/// Shortens a digest for display.
 fn short(state: &str) -> &str {
     if state.starts_with("sha256:") { state.get(..19).unwrap_or(state) } else { state }
 }

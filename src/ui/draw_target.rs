@@ -1,16 +1,16 @@
-//! Where indicatif draws: a text, which then reaches the terminal at once, so that nothing flickers.
+//! A draw target for indicatif: a buffer that is written to the terminal in one piece, to avoid flicker.
 
 use std::io::Result;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use indicatif::TermLike;
 
-/// What was drawn and is not written yet.
+/// Output that was drawn but not written yet.
 #[derive(Clone, Debug, Default)]
 pub struct Drawn(Arc<Mutex<String>>);
 
 impl Drawn {
-    /// Never fails; the result is what [`TermLike`] wants.
+    /// Never fails. Returns a `Result` because [`TermLike`] requires one.
     pub fn add(&self, text: &str) -> Result<()> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).push_str(text);
         Ok(())
@@ -22,7 +22,7 @@ impl Drawn {
 }
 
 impl TermLike for Drawn {
-    /// More than a terminal has, as is the height: lines come cut and counted, and indicatif shall neither break nor omit one.
+    /// Larger than any terminal, as is the height. Lines are already truncated and counted, so indicatif must neither wrap nor omit one.
     fn width(&self) -> u16 {
         4096
     }
@@ -51,8 +51,8 @@ impl TermLike for Drawn {
         self.add(&format!("{text}\n"))
     }
 
-    /// indicatif fills each line with blanks up to the edge, where a terminal goes on in the next row by itself. All lines would
-    /// be one to the terminal, which breaks it again when the window changes. So a line end takes the place of the blanks.
+    /// indicatif pads each line with spaces to the edge and relies on the terminal to wrap. The terminal would treat all lines as one, and
+    /// rewrap it on resize. So the padding is replaced with a newline.
     fn write_str(&self, text: &str) -> Result<()> {
         self.add(if text.trim().is_empty() { "\n" } else { text })
     }

@@ -1,4 +1,4 @@
-//! How etcd is, as a table; and what a backup is.
+//! The etcd status as a table, and the description of a backup.
 
 use super::table;
 use crate::install::etcd::EtcdStatus;
@@ -7,7 +7,7 @@ use crate::language::word;
 use crate::quantity::bytes;
 use crate::say;
 
-/// One line a member.
+/// One line for each member.
 pub fn etcd_members(report: &EtcdStatus) -> String {
     let text = |value: &Option<String>| value.clone().unwrap_or_else(|| "-".into());
     let number = |value: Option<u64>| value.map_or_else(|| "-".into(), |value| value.to_string());
@@ -40,7 +40,7 @@ pub fn etcd_members(report: &EtcdStatus) -> String {
     table(&headers, rows).trim_end().to_owned()
 }
 
-/// Where it is, and what it is.
+/// Shows the backup's location and details.
 pub fn etcd_backup(outcome: &EtcdBackupOutcome) -> String {
     let (about, snapshot) = (&outcome.beside, &outcome.beside.snapshot);
     let (file, on_host, size) = (outcome.file.display(), &outcome.on_host, bytes(snapshot.size));

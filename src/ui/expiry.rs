@@ -4,7 +4,7 @@ use super::table;
 use crate::language::{message, word};
 use crate::plan::expiry::{CertificateUse, CertificateValidity, Expiry};
 
-/// A line for each certificate, then the hosts that could not be looked at.
+/// A line for each certificate, then the hosts that could not be inspected.
 pub fn expiry(found: &Expiry) -> String {
     let rows = found.certificates.iter().map(|row| {
         let or_dash = |text: Option<String>| text.unwrap_or_else(|| "-".into());

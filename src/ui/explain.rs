@@ -12,7 +12,7 @@ use crate::yaml::YamlField;
 /// Longest line of prose.
 const WIDTH: usize = 100;
 
-/// The field with its default, its values and the fields below it; with `recursive`, a tree of all below it.
+/// Describes the field with its default, its values and its subfields. With `recursive`, shows the whole tree below it.
 pub fn explained(explained: &Explained, recursive: bool) -> String {
     let field = &explained.field;
     let mut out = String::new();
@@ -65,7 +65,7 @@ fn head(name: &str, value: &str, out: &mut String) {
     out.push_str(&format!("{name}{:space$}{value}\n", ""));
 }
 
-/// `list of string`, in the language that is spoken.
+/// Translates a type such as `list of string` into the current language.
 fn kind(english: &str) -> String {
     match (english.strip_prefix("list of "), english.strip_prefix("map of ")) {
         (Some(elements), _) => say!("list of {elements}", elements = kind(elements)),
@@ -74,7 +74,7 @@ fn kind(english: &str) -> String {
     }
 }
 
-/// What the job says of a change: `kk apply: …`, `refused: …. Instead: …` or `nothing: …`.
+/// Translates the job's description of a change: `kk apply: …`, `refused: …. Instead: …` or `nothing: …`.
 fn change(english: &str) -> String {
     if let Some(how) = english.strip_prefix("kk apply: ") {
         return say!("kk apply: {how}", how = meaning(how));

@@ -1,36 +1,36 @@
-//! Bytes that move: how many of how many, how fast, and how long it will take.
+//! Transfer progress: bytes done and total, rate, and remaining time.
 
 use std::collections::VecDeque;
 use std::time::{Duration, Instant};
 
 use crate::{quantity, say};
 
-/// How far back the rate looks: long enough to be steady, short enough to follow a link that changes.
+/// The window for the rate: long enough to be steady, short enough to follow a changing link.
 const WINDOW: Duration = Duration::from_secs(20);
 
-/// Bytes that have not moved for so long tell nothing of the time that is left: hosts are busy with something else.
+/// After this long without progress, the remaining time is not estimated, because hosts are busy with something else.
 const STILL: Duration = Duration::from_secs(15);
 
-/// Bytes a second at which a disk is taken to be read and written, until it shows.
+/// The assumed disk throughput in bytes per second, until it is measured.
 const DISK: f64 = (200 << 20) as f64;
 
-/// The bytes of one job.
+/// The transfer progress of one job.
 #[derive(Clone, Debug, Default)]
 pub struct Flow {
-    /// Of the phases until now; 0 where nobody said.
+    /// Total bytes of the phases so far; 0 if unknown.
     pub total: u64,
-    /// Of the phases after this one, which move them on this machine's disks.
+    /// Bytes of later phases, which move them on this machine's disks.
     pub later: u64,
     pub moved: u64,
-    /// What had moved when, about once a second, the oldest first.
+    /// Samples of time and bytes moved, about one per second, oldest first.
     marks: VecDeque<(Instant, u64)>,
     since: Option<Instant>,
-    /// When bytes moved last.
+    /// When bytes last moved.
     last: Option<Instant>,
 }
 
 impl Flow {
-    /// More bytes moved.
+    /// Records transferred bytes.
     pub fn add(&mut self, bytes: u64, now: Instant) {
         self.since.get_or_insert(now);
         self.last = Some(now);
@@ -38,7 +38,7 @@ impl Flow {
         if last.is_none_or(|last| now.duration_since(last) >= Duration::from_secs(1)) {
             self.marks.push_back((now, self.moved));
         }
-        // The one before the window stays: the rate is taken from there on.
+        // Keep the last sample before the window, because the rate is measured from it.
         while self.marks.get(1).is_some_and(|(at, _)| now.duration_since(*at) >= WINDOW) {
             self.marks.pop_front();
         }
@@ -55,7 +55,7 @@ impl Flow {
         self.moved > 0 && self.total.saturating_add(self.later) > self.moved
     }
 
-    /// Bytes a second, of late.
+    /// Returns the recent rate in bytes per second.
     fn rate(&self, now: Instant) -> f64 {
         let Some((at, moved)) = self.marks.front() else { return 0.0 };
         (self.moved - moved) as f64 / now.duration_since(*at).as_secs_f64().max(0.001)

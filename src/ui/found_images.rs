@@ -1,11 +1,11 @@
-//! The images that charts and objects ask for, as tables.
+//! The images that charts and objects reference, as tables.
 
 use super::table;
 use crate::jobs::artifact::export::find_images::{FindImagesOutcome, FoundImage, ImageListing, Namer};
 use crate::language::word;
 use crate::say;
 
-/// One line an image; guesses apart, and what has no fixed tag once more at the end.
+/// One line for each image. Guesses are listed separately, and images without a fixed tag are repeated at the end.
 pub fn found_images(outcome: &FindImagesOutcome) -> String {
     let mut parts = Vec::new();
     for (title, images) in [("image", &outcome.images), ("maybe needed", &outcome.guesses)] {
@@ -50,7 +50,7 @@ pub fn found_images(outcome: &FindImagesOutcome) -> String {
     parts.join("\n\n")
 }
 
-/// The first that names it, and how many others do.
+/// Returns the first source that references the image, and the number of others.
 fn named_by(image: &FoundImage) -> String {
     let shown = |by: &Namer| match by.place.is_empty() {
         true => by.source.clone(),

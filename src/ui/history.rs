@@ -10,7 +10,7 @@ use crate::run::chain::{ChainFault, ChainProblem, VerifiedJournals};
 use crate::run::history::{PastRun, RunEnd};
 use crate::{printable, quantity, say};
 
-/// A line for each run, with times as a clock of this zone shows them.
+/// A line for each run, with times in this zone.
 pub fn history(runs: &[PastRun], zone: UtcOffset) -> String {
     if runs.is_empty() {
         return say!("There are no runs for this site yet.");
@@ -31,7 +31,7 @@ pub fn history(runs: &[PastRun], zone: UtcOffset) -> String {
     table(&headers, rows).trim_end().to_owned()
 }
 
-/// Whether journals are as they were written: one line for each place at which they are not.
+/// Shows the result of verifying the journals, with one line for each break in the hash chain.
 pub fn history_check(check: &JournalCheck) -> String {
     let VerifiedJournals { runs, head, without_digests, faults, .. } = &check.journals;
     let mut text = Vec::new();

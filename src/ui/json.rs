@@ -1,4 +1,4 @@
-//! Events as JSON, one object a line, for programs.
+//! Events as machine-readable JSON, one object per line.
 
 use std::io::Write;
 use std::sync::{Mutex, PoisonError};
@@ -11,7 +11,7 @@ use time::format_description::well_known::Rfc3339;
 use crate::event::{Event, Sink};
 use crate::printable;
 
-/// Moved bytes are told at most this often.
+/// Minimum interval between byte progress events.
 const BYTES_EVERY: Duration = Duration::from_secs(1);
 
 /// Writes events to a stream. When the stream is closed, events are dropped and the work goes on.

@@ -1,7 +1,7 @@
-//! Everything that is printed is printed here: data to stdout, all else to stderr.
+//! All output is printed here: data to stdout, everything else to stderr.
 //!
-//! So text of others is made safe here too, by [`crate::printable`]: each value and message where it is put into a line or a
-//! table, and once more all that goes to stdout, so that a value that was forgotten does no harm.
+//! So untrusted text is sanitized here too, by [`crate::printable`]: each value and message when it is put into a line or a table, and
+//! again everything that goes to stdout, in case a value was missed.
 
 mod addon;
 mod application;
@@ -68,8 +68,8 @@ use crate::run::Command;
 use crate::{printable, say};
 use style::Style;
 
-/// The sink for a command's events: JSON lines on stdout, or, on stderr, bars where it is a terminal and lines where it
-/// is not.
+/// Returns the sink for a command's events: JSON lines on stdout, or else progress on stderr, as bars on a terminal and as plain lines
+/// otherwise.
 pub fn events(json: bool) -> Events {
     if json {
         Arc::new(json::JsonLines::new(std::io::stdout()))
@@ -100,7 +100,7 @@ pub fn print_log_line(line: &str) {
     }
 }
 
-/// Writes a document to stdout: as it is to a file or a program, and with what cannot be seen escaped to a terminal.
+/// Writes a document to stdout: unchanged to a file or a pipe, and with invisible characters escaped to a terminal.
 pub fn print_bytes(bytes: &[u8]) -> Result<(), JobError> {
     let _aside = terminal::aside();
     let mut out = std::io::stdout();
@@ -114,7 +114,7 @@ pub fn print_bytes(bytes: &[u8]) -> Result<(), JobError> {
     }
 }
 
-/// Writes a result as one line of JSON to stdout: exact data, in which what cannot be seen stands in JSON's own escapes.
+/// Writes a result to stdout as one line of JSON. The data is exact; invisible characters use JSON escapes.
 pub fn print_json(value: &impl serde::Serialize) -> Result<(), JobError> {
     let line = serde_json::to_string(value)
         .map_err(|error| JobError::new(Kind::Internal, "the result cannot be written as JSON").because(error))?;
@@ -132,7 +132,7 @@ pub fn summary(command: Command, hosts: usize, changed: usize, seconds: f64) -> 
     }
 }
 
-/// Writes a remark to stderr, before there are events.
+/// Writes a note to stderr, before the event sink exists.
 pub fn note(text: String) {
     let _aside = terminal::aside();
     let line = format!("{} {}\n", Style::of_stderr().hint(&say!("note:")), printable::message(&message(&text)));
@@ -142,7 +142,7 @@ pub fn note(text: String) {
 /// Writes an error with its findings, its causes and its hints to stderr.
 pub fn report(error: &JobError) {
     let _aside = terminal::aside();
-    // Nobody is left to tell when stderr is closed.
+    // If stderr is closed, the error cannot be reported anywhere.
     let _ = std::io::stderr().write_all(describe(error, Style::of_stderr()).as_bytes());
 }
 
@@ -157,7 +157,7 @@ fn describe(error: &JobError, style: Style) -> String {
         cause = source.source();
     }
     for hint in &error.hints {
-        // A command to copy is never cut, however many hosts it names.
+        // Never truncate a command that is meant to be copied, however many hosts it names.
         text.push_str(&format!("{} {}\n", style.hint(&say!("hint:")), printable::page(&message(hint))));
     }
     text

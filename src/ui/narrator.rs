@@ -1,4 +1,4 @@
-//! Events as lines for people. Pure: bars, colours and streams are others' work.
+//! Events as human-readable lines. Pure: bars, colours and streams are handled elsewhere.
 
 use std::collections::HashMap;
 use std::time::{Duration, Instant};
@@ -8,24 +8,24 @@ use crate::event::Event;
 use crate::language::{self, catalogue};
 use crate::{printable, quantity, say};
 
-/// How often a line about bytes is written where there is no bar.
+/// Interval between byte progress lines if there is no progress bar.
 const BYTES_EVERY: Duration = Duration::from_secs(10);
 
 /// Turns events into lines; remembers what later events refer to.
 #[derive(Default)]
 pub struct Narrator {
-    /// Titles of the phases that run, the outermost first.
+    /// Titles of the running phases, outermost first.
     phases: Vec<String>,
     /// Host and step → the step's English title.
     titles: HashMap<(String, String), String>,
     bytes: Flow,
-    /// When the last line about bytes was written, or was not due yet.
+    /// When the last byte progress line was written, or was not due yet.
     told: Option<Instant>,
-    /// How many had moved by then.
+    /// Bytes moved at that time.
     told_bytes: u64,
 }
 
-/// How a line is meant; styles follow it.
+/// The kind of a line, which determines its style.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tone {
     Heading,
@@ -35,7 +35,7 @@ pub enum Tone {
     Bad,
 }
 
-/// A line and how it is meant.
+/// A line and its tone.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StyledLine {
     pub tone: Tone,
@@ -43,7 +43,7 @@ pub struct StyledLine {
 }
 
 impl Narrator {
-    /// What to write about an event that came now; `None` where there is nothing to say in words.
+    /// Returns the line for an event, or `None` if it needs none.
     pub fn line(&mut self, event: &Event, now: Instant) -> Option<StyledLine> {
         let line = |tone, text: String| Some(StyledLine { tone, text: printable::message(&text) });
         match event {
@@ -60,7 +60,7 @@ impl Narrator {
             Event::PhaseDone { name, title, seconds } => {
                 self.phases.retain(|phase| phase != title);
                 if self.phases.is_empty() {
-                    // What did not move by then was there already.
+                    // Bytes that have not moved by now were already in place.
                     self.forget_bytes();
                 }
                 let (title, time) = (catalogue::phase(name, title), quantity::seconds(*seconds));
@@ -94,7 +94,7 @@ impl Narrator {
             }
             Event::StepFailed { host, step, reason } => {
                 let title = self.title(host, step);
-                // The reason begins with host and title, as it stands alone in the error.
+                // The reason starts with host and title, because the error shows it on its own.
                 let reason = reason.strip_prefix(&format!("{host}: \"{title}\" failed")).unwrap_or(reason);
                 let (title, reason) = (catalogue::step(step, &title), language::message(reason));
                 let reason = reason.trim_start_matches([':', ' ']);
@@ -116,7 +116,7 @@ impl Narrator {
         &self.bytes
     }
 
-    /// A line about bytes, when one is due and more have moved: hosts go on with other work when all are there.
+    /// Returns a byte progress line if one is due and more bytes have moved. Hosts continue with other work after their transfers.
     pub fn bytes_line(&mut self, now: Instant) -> Option<String> {
         let since = self.bytes.since()?;
         if now.duration_since(*self.told.get_or_insert(since)) < BYTES_EVERY {

@@ -1,4 +1,4 @@
-//! The text that tells a site of a vulnerability, in the language of the site. Pure.
+//! The notice that informs a site of a vulnerability, in the site's language. Pure.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,7 +23,7 @@ pub struct Notice {
     pub text: String,
 }
 
-/// Only this many advisories are named to a site whose result is unknown.
+/// Maximum number of advisories listed for a site whose result is unknown.
 const MOST_NAMED: usize = 20;
 
 /// Writes a text for each site that is affected or unknown.

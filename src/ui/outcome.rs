@@ -1,4 +1,4 @@
-//! The last words of commands that change a cluster: what is there now, and what to do next.
+//! The closing messages of commands that change a cluster: the resulting state, and what to do next.
 
 use std::path::Path;
 

@@ -7,7 +7,7 @@ use std::time::Instant;
 use super::narrator::Narrator;
 use crate::event::{Event, Sink};
 
-/// Writes lines to a stream. When the stream is closed, progress is dropped and the work goes on.
+/// Writes lines to a stream. If the stream is closed, progress is dropped and the work continues.
 pub struct Plain<W> {
     state: Mutex<(Narrator, W)>,
 }

@@ -1,4 +1,4 @@
-//! Whether hosts are fit, as tables and findings.
+//! The result of `kk precheck`, as tables and findings.
 
 use super::table;
 use crate::jobs::precheck::{HostCheck, PROGRAMS, Precheck};
@@ -7,7 +7,7 @@ use crate::plan::preflight::{Severity, shared};
 use crate::quantity::bytes;
 use crate::say;
 
-/// What the hosts are, which programs of KubeKey's list they have, and what was found.
+/// Shows the hosts, which binaries of KubeKey's list they have, and the findings.
 pub fn precheck(found: &Precheck) -> String {
     let headers = ["host", "roles", "system", "kernel", "arch", "cpus", "memory", "/var free", "write", "state"];
     let mut text = table(&headers, found.hosts.iter().map(|host| row(host, found))) + "\n\n";
@@ -30,7 +30,7 @@ pub fn precheck(found: &Precheck) -> String {
         let own = shared(&own);
         for (at, finding) in own.iter().enumerate() {
             text += &format!("\n{kind} {}", message(&finding.line()));
-            // Neighbours with the same hints have them once, below the last.
+            // Adjacent findings with the same hints show them once, below the last.
             let is_last = own.get(at + 1).is_none_or(|next| next.hints != finding.hints);
             for hint in finding.hints.iter().filter(|_| is_last) {
                 text += &format!("\n  {} {}", say!("hint:"), message(hint));

@@ -1,10 +1,10 @@
-//! A receipt: a site's signed word that it has a bundle, short enough to be typed or scanned.
+//! A receipt: a site's signed confirmation that it has a bundle, short enough to be typed or scanned.
 //!
-//! As bytes, big-endian: version (1), result (1), seconds since 1970 (4), digest (32), length of the site's name (1), the
-//! name; then 64 bytes of an ed25519 signature over all of that, made as openssh PROTOCOL.sshsig says for the namespace
-//! `kk-receipt` and SHA-512. Version 2 has between the digest and the name: when it was signed (4), and the first bytes of the
-//! journal's head (16, zero where there is no journal); and behind the name the length (1) and the name of the application, empty for the
-//! platform. Version 3 appends the number (1) of the site's other products and their IDs (4 each). As text, see [`note`].
+//! Binary format, big-endian: version (1), result (1), seconds since 1970 (4), digest (32), length of the site's name (1), the name; then a
+//! 64-byte ed25519 signature over all of that, following openssh PROTOCOL.sshsig with the namespace `kk-receipt` and SHA-512. Version 2
+//! inserts between the digest and the name: the signing time (4), and the first bytes of the journal's head (16, zero without a journal).
+//! After the name it adds the length (1) and name of the application, empty for the platform. Version 3 appends the number (1) of the
+//! site's other products and their IDs (4 each). For the text format, see [`note`].
 
 mod note;
 mod symbols;
@@ -28,10 +28,10 @@ const VERSION: u8 = 3;
 /// The version without a list of products.
 const SECOND: u8 = 2;
 
-/// A receipt has room for this many other products.
+/// Maximum number of other products in a receipt.
 pub const MOST_OTHERS: usize = 32;
 
-/// The first version, which says less: see [`ReceiptContext`].
+/// The first version, which lacks the [`ReceiptContext`].
 const FIRST: u8 = 1;
 
 /// Bytes of a signature (RFC 8032, section 5.1.6).
@@ -40,16 +40,16 @@ const SIGNATURE: usize = 64;
 /// Bytes before the length of the site's name, in the first version.
 const FIXED: usize = 1 + 1 + 4 + 32;
 
-/// Bytes that the second version has there besides.
+/// Bytes that the second version adds there.
 const ADDED: usize = 4 + HEAD;
 
-/// So many bytes of a digest are in a receipt: somebody types them.
+/// Number of digest bytes in a receipt. Short, because receipts are typed.
 const HEAD: usize = 16;
 
-/// No site's name is longer: it is that of the cluster file.
+/// Maximum length of a site's name, which comes from the cluster file.
 pub const LONGEST_NAME: usize = 63;
 
-/// What became of a bundle at a site.
+/// The state of a bundle at a site.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, serde::Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum DeliveryState {
@@ -80,9 +80,9 @@ impl fmt::Display for DeliveryState {
 /// Which bundle a site has.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Receipt {
-    /// Name of the cluster file.
+    /// The name in the cluster file.
     pub site: String,
-    /// Digest of the bundle's inventory, made whole: see `Inventory::whole`.
+    /// Digest of the bundle's full inventory: see `Inventory::whole`.
     pub digest: Digest,
     /// When it was delivered, in seconds since 1970.
     pub seconds: u32,
@@ -91,12 +91,12 @@ pub struct Receipt {
     pub context: Option<ReceiptContext>,
 }
 
-/// What receipts say since their second version.
+/// The fields added in receipt version 2.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ReceiptContext {
-    /// When it was signed, in seconds since 1970: until then the site had nothing newer.
+    /// The signing time, in seconds since 1970. Until then the site had nothing newer.
     pub signed: u32,
-    /// Where the site's journal ended then.
+    /// The head of the site's journal at that time.
     pub journal: Option<JournalHead>,
     /// The application that the bundle belongs to, by its name at the site; `None` for the platform.
     pub application: Option<String>,
@@ -118,8 +118,7 @@ impl ProductId {
     }
 }
 
-/// The first bytes of the digest of a journal's last line. That line names the digest of the one before, and so on: who changes a
-/// journal later cannot keep them.
+/// The first bytes of the digest of a journal's last line. The lines form a hash chain, so any later edit changes these bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct JournalHead([u8; HEAD]);
 
@@ -143,7 +142,7 @@ impl Serialize for JournalHead {
     }
 }
 
-/// A receipt and a signature that may be the site's.
+/// A receipt with a signature that is not verified yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SignedReceipt {
     pub receipt: Receipt,
@@ -169,12 +168,12 @@ impl Receipt {
         Ok(SignedReceipt { receipt: self, signature })
     }
 
-    /// The product that it is about.
+    /// Returns the product that the receipt covers.
     pub fn product(&self) -> ProductId {
         ProductId::of(self.context.as_ref().and_then(|context| context.application.as_deref()), &self.digest)
     }
 
-    /// What is signed.
+    /// Returns the bytes that are signed.
     fn to_bytes(&self) -> Vec<u8> {
         let result = match self.result {
             DeliveryState::Imported => 1,
@@ -253,7 +252,7 @@ fn take_products(rest: &mut &[u8]) -> Option<Vec<ProductId>> {
     Some(ids.as_chunks().0.iter().copied().map(ProductId).collect())
 }
 
-/// A name with its length before it; `None` where it has letters that no name has.
+/// Reads a length-prefixed name. `None` if it contains invalid characters.
 fn take_name(rest: &mut &[u8]) -> Option<String> {
     let (length, after) = rest.split_first()?;
     let (name, after) = after.split_at_checked(usize::from(*length))?;
@@ -263,7 +262,7 @@ fn take_name(rest: &mut &[u8]) -> Option<String> {
 }
 
 impl SignedReceipt {
-    /// Whether this key, the site's, signed it.
+    /// Verifies the signature with the site's key.
     pub fn check(&self, key: &PublicKey) -> Result<(), SignatureError> {
         Signature::of_bytes(&self.signature, key, Namespace::Receipt)?.check(&self.receipt.to_bytes())
     }
@@ -291,14 +290,13 @@ impl SignedReceipt {
         note::lines(&self.to_bytes())
     }
 
-    /// One run of capital letters, digits and dots: what a QR code holds most of.
+    /// Returns one string of capital letters, digits and dots, which a QR code encodes most compactly.
     pub fn compact(&self) -> String {
         note::compact(&self.to_bytes())
     }
 }
 
-/// Reads a receipt from a text in either form, with whatever else stands around the lines. Whose it is, says
-/// [`SignedReceipt::check`].
+/// Parses a receipt in either text form, ignoring surrounding text. [`SignedReceipt::check`] verifies the signer.
 pub fn read(text: &str) -> Result<SignedReceipt, ReceiptError> {
     SignedReceipt::parse(&note::read(text)?)
 }

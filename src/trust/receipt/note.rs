@@ -11,33 +11,33 @@ use std::fmt;
 
 use super::symbols::{self, CHECK, DATA, LineFault};
 
-/// What a text in one run begins with.
+/// The prefix of the compact form.
 const RUN: &str = "KK1.";
 
-/// A text is not looked at beyond this many bytes.
+/// Maximum size of the input text, in bytes.
 const LONGEST_TEXT: usize = 64 << 10;
 
-/// A note has at most this many lines: a number is one of the 32 letters.
+/// Maximum number of lines, because a line number is one of the 32 letters.
 const MOST_LINES: usize = 31;
 
 /// Letters in a group.
 const GROUP: usize = 5;
 
-/// Why a text holds no note.
+/// Why a text contains no valid note.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NoteError {
-    /// No line of it looks like one of a note.
+    /// No line looks like a line of a note.
     Nothing,
-    /// It is larger than any text with a note in it.
+    /// The text exceeds the size limit.
     TooLarge,
-    /// Every line that is wrong.
+    /// Every invalid line.
     Lines(Vec<LineProblem>),
 }
 
 /// What is wrong with a line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LineProblem {
-    /// From 1.
+    /// Starts at 1.
     pub line: usize,
     pub problem: String,
 }
@@ -92,12 +92,12 @@ pub(super) fn lines(bytes: &[u8]) -> String {
     text
 }
 
-/// For scanners: one run.
+/// For scanners: a single string.
 pub(super) fn compact(bytes: &[u8]) -> String {
     format!("{RUN}{}", words(bytes).join("."))
 }
 
-/// The bytes of a note that stands in a text.
+/// Decodes the note contained in a text.
 pub(super) fn read(text: &str) -> Result<Vec<u8>, NoteError> {
     if text.len() > LONGEST_TEXT {
         return Err(NoteError::TooLarge);
@@ -132,7 +132,7 @@ pub(super) fn read(text: &str) -> Result<Vec<u8>, NoteError> {
     Err(NoteError::Lines(problems))
 }
 
-/// Numbers and letters of everything that may be a line of the note.
+/// Returns the number and letters of every candidate line.
 fn found_lines(text: &str) -> Result<Vec<(usize, String)>, NoteError> {
     let trimmed = text.trim();
     let is_run = trimmed.get(..RUN.len()).is_some_and(|start| start.eq_ignore_ascii_case(RUN));
@@ -150,19 +150,19 @@ fn found_lines(text: &str) -> Result<Vec<(usize, String)>, NoteError> {
     }
 }
 
-/// A line that begins with its number; others are what stands around the note.
+/// Parses a line that starts with its number. Other lines are surrounding text.
 fn numbered(line: &str) -> Option<(usize, String)> {
     let (number, rest) = line.trim().split_once(char::is_whitespace)?;
     let number = number.trim_end_matches(['.', ':', ')']).parse().ok()?;
     Some((number, letters(rest)))
 }
 
-/// Without what groups them.
+/// Removes the group separators.
 fn letters(text: &str) -> String {
     text.chars().filter(|letter| !letter.is_whitespace() && !"-_".contains(*letter)).collect()
 }
 
-/// The data of a line, if it is unchanged written.
+/// Returns the data of a line if its check letters match.
 fn one_line(number: usize, letters: &str, is_last: bool) -> Result<Vec<u8>, String> {
     let mut values = Vec::new();
     for letter in letters.chars() {

@@ -1,11 +1,9 @@
-//! The letters of a note: Crockford's base 32 (<https://www.crockford.com/base32.html>), each line with two check
-//! letters.
+//! The letters of a note: Crockford's base 32 (<https://www.crockford.com/base32.html>), with two check letters per line.
 //!
-//! A line is a word of a Reed-Solomon code over GF(32) with distance 3: up to two wrong letters in a line are always
-//! found, and so are letters that changed places; one wrong letter is found with its place. The line's number is part of
-//! the word, so that lines which changed places are found as well.
+//! A line is a codeword of a Reed-Solomon code over GF(32) with distance 3. It always detects up to two wrong letters in a line, including
+//! swapped ones, and locates a single wrong letter. The line number is part of the codeword, so swapped lines are detected too.
 
-/// No I, L, O or U: three are read as digits, and the last one makes words.
+/// No I, L or O, which look like digits, and no U, to avoid accidental words.
 const ALPHABET: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
 /// Letters of data in a line: four groups of five.
@@ -14,7 +12,7 @@ pub(super) const DATA: usize = 20;
 /// Check letters at a line's end.
 pub(super) const CHECK: usize = 2;
 
-/// Where in a word the line's number stands; the check letters are before it, the data after it.
+/// The position of the line number in a codeword, after the check letters and before the data.
 const NUMBER_AT: usize = CHECK;
 
 /// x⁵ + x² + 1, with x a generator of the field.
@@ -32,7 +30,7 @@ const POWERS: [u8; 31] = {
     powers
 };
 
-/// The value of a letter; small ones and look-alikes count.
+/// Returns the value of a letter. Accepts lower case and look-alikes.
 pub(super) fn value(letter: char) -> Option<u8> {
     let letter = match letter.to_ascii_uppercase() {
         'O' => b'0',
@@ -47,7 +45,7 @@ pub(super) fn letter(value: u8) -> char {
     char::from(ALPHABET[usize::from(value % 32)])
 }
 
-/// Bytes as values of five bits, the last one filled up with zeros.
+/// Splits bytes into five-bit values, padding the last with zeros.
 pub(super) fn split(bytes: &[u8]) -> Vec<u8> {
     let bit = |at: usize| bytes.get(at / 8).map_or(0, |byte| byte >> (7 - at % 8) & 1);
     (0..(bytes.len() * 8).div_ceil(5))
@@ -55,7 +53,7 @@ pub(super) fn split(bytes: &[u8]) -> Vec<u8> {
         .collect()
 }
 
-/// The bytes of such values; `None` where the bits left over are not zeros.
+/// Joins five-bit values into bytes. `None` if the leftover bits are not zero.
 pub(super) fn join(values: &[u8]) -> Option<Vec<u8>> {
     let bit = |at: usize| values.get(at / 5).map_or(0, |value| value >> (4 - at % 5) & 1);
     let length = values.len() * 5 / 8;
@@ -73,7 +71,7 @@ fn times(value: u8, power: usize) -> u8 {
     log(value).map_or(0, |log| POWERS[(log + power) % 31])
 }
 
-/// The word at x and at x², both nought where it is whole.
+/// Evaluates the codeword at x and at x². Both are zero if it is intact.
 fn syndromes(word: impl Iterator<Item = u8>) -> (u8, u8) {
     word.enumerate().fold((0, 0), |(one, two), (at, value)| (one ^ times(value, at), two ^ times(value, 2 * at)))
 }
@@ -81,7 +79,7 @@ fn syndromes(word: impl Iterator<Item = u8>) -> (u8, u8) {
 /// The check letters of a line.
 pub(super) fn check(number: u8, data: &[u8]) -> [u8; CHECK] {
     let (one, two) = syndromes([0, 0, number].into_iter().chain(data.iter().copied()));
-    // first + second·x = one and first + second·x² = two; x + x² is a power of x, by which is divided.
+    // first + second·x = one and first + second·x² = two. The divisor x + x² is a power of x.
     let divisor = log(POWERS[1] ^ POWERS[2]).unwrap_or_default();
     let second = times(one ^ two, 31 - divisor);
     [one ^ times(second, 1), second]
@@ -90,9 +88,9 @@ pub(super) fn check(number: u8, data: &[u8]) -> [u8; CHECK] {
 /// What is wrong with a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum LineFault {
-    /// The line's number, or it stands in another one's place.
+    /// The line number is wrong, or the line is in another's position.
     Number,
-    /// Most likely this letter of the data, from 0.
+    /// Most likely the data letter at this index, starting at 0.
     Letter(usize),
     /// Most likely one of the check letters.
     Check,
@@ -100,7 +98,7 @@ pub(super) enum LineFault {
     Several,
 }
 
-/// Whether a line's letters are as they were written.
+/// Verifies a line against its check letters.
 pub(super) fn examine(number: u8, data: &[u8], check: [u8; CHECK]) -> Result<(), LineFault> {
     let (one, two) = syndromes(check.into_iter().chain([number]).chain(data.iter().copied()));
     let place = match (one, two) {

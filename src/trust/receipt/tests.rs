@@ -111,7 +111,7 @@ fn what_later_receipts_say_is_signed_too() {
 fn typists_may_write_as_they_like() {
     let (receipt, _) = signed("east-1");
     let text = receipt.lines().replace('0', "o").replace('1', "l").to_lowercase();
-    // The numbers themselves must be numbers.
+    // The line numbers must still be numbers.
     let text: String = text
         .lines()
         .enumerate()

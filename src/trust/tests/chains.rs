@@ -12,7 +12,7 @@ fn a_new_key_is_accepted_on_the_old_ones_word() {
     assert!(verdict(&file.to_bytes(), &[old.public().clone()]).starts_with("refused"));
     file.endorsements = vec![word(&stranger, &new), word(&old, &new)];
     assert_eq!(verdict(&file.to_bytes(), &[old.public().clone()]), "accepted: new");
-    // Whoever trusts the new key only needs nobody's word; the old one is not trusted by way of the new.
+    // A site that trusts only the new key needs no endorsement. Trusting the new key does not make the old one trusted.
     assert_eq!(verdict(&file.to_bytes(), &[new.public().clone()]), "accepted: new");
     let mut file = signed(&old);
     file.endorsements = vec![word(&old, &new)];
@@ -36,7 +36,7 @@ fn the_word_of_a_stranger_or_for_another_key_does_not_count() {
     let mut file = signed(&new);
     file.endorsements = vec![word(&stranger, &new), word(&old, &stranger)];
     let said = verdict(&file.to_bytes(), &[old.public().clone()]);
-    // The old key vouches for the stranger, and the stranger for the new key: that is a chain.
+    // The old key endorses the stranger, and the stranger endorses the new key: a valid chain.
     assert_eq!(said, "accepted: new");
     file.endorsements = vec![word(&stranger, &new), word(&old, &key("another"))];
     assert!(verdict(&file.to_bytes(), &[old.public().clone()]).contains("not a trusted key"));
@@ -54,7 +54,7 @@ fn a_word_for_another_key_with_the_signers_line_is_forged() {
     let file = format!("{}{text}", String::from_utf8(signed(&new).to_bytes()).unwrap());
     let said = verdict(file.as_bytes(), &[old.public().clone()]);
     assert!(said.contains("is forged"), "{said}");
-    // A changed name is another line.
+    // Changing the name changes the signed line.
     let text = word(&old, &new).text().replace(" new\n", " old\n");
     let file = format!("{}{text}", String::from_utf8(signed(&new).to_bytes()).unwrap());
     let said = verdict(file.as_bytes(), &[old.public().clone()]);

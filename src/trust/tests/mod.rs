@@ -1,4 +1,4 @@
-//! Signatures and keys by ourselves and by stock ssh-keygen, each read by the other; and what attackers would try.
+//! Tests that kk and stock ssh-keygen read each other's signatures and keys, and that attacks fail.
 
 mod attacks;
 mod chains;
@@ -19,12 +19,12 @@ fn signed(key: &SigningKey) -> SignatureFile {
     SignatureFile { signature, endorsements: Vec::new() }
 }
 
-/// Whom a site trusts that lists these keys and knows these endorsements.
+/// Returns the trust policy of a site with these keys and endorsements.
 fn trust(trusted: &[PublicKey], known: &[super::Endorsement]) -> TrustedSigners {
     TrustedSigners { trusted: trusted.to_vec(), known: known.to_vec(), revoked: Vec::new() }
 }
 
-/// What is said of a `bundle.sig` of these bytes where these keys are trusted.
+/// Returns the verdict on this `bundle.sig`, given these trusted keys.
 fn verdict(bytes: &[u8], trusted: &[PublicKey]) -> String {
     let file = match SignatureFile::parse(bytes) {
         Ok(file) => file,

@@ -1,4 +1,4 @@
-//! Against the real ssh-keygen.
+//! Tests against the real ssh-keygen.
 
 use std::fs;
 use std::io::Write;
@@ -20,7 +20,7 @@ fn keygen(folder: &Path, arguments: &[&str], input: &[u8]) -> Output {
         .stderr(Stdio::piped())
         .spawn()
         .expect("ssh-keygen is needed: scripts/test installs it");
-    // Refused arguments end it before it reads.
+    // ssh-keygen exits without reading its input if it rejects the arguments.
     let _ = child.stdin.take().unwrap().write_all(input);
     child.wait_with_output().unwrap()
 }
@@ -35,7 +35,7 @@ fn ssh_keygen_checks_our_signatures() {
     let folder = TempDir::new().unwrap();
     let (old, new) = (key("old"), key("new"));
     let mut file = signed(&old);
-    // What follows the signature is no matter to it.
+    // ssh-keygen ignores what follows the signature.
     file.endorsements = vec![Endorsement::sign(&new, old.public()).unwrap()];
     fs::write(folder.path().join("bundle.sig"), file.to_bytes()).unwrap();
     fs::write(folder.path().join("allowed"), format!("ann {}\n", old.public().line())).unwrap();
@@ -84,7 +84,7 @@ fn we_read_keys_and_signatures_of_ssh_keygen() {
     let text = SecretString::from(fs::read_to_string(folder.path().join("plain")).unwrap());
     let read = SigningKey::read(&text, None).unwrap();
     assert_eq!(verdict(&made, &[read.public().clone()]), "accepted: made by ssh-keygen");
-    // ed25519 leaves no choice: both write the same bytes.
+    // ed25519 is deterministic, so both write the same bytes.
     assert_eq!(signed(&read).to_bytes(), made);
 
     let word = keygen(folder.path(), &["-Y", "sign", "-f", "plain", "-n", "kk-key"], b"").stdout;
