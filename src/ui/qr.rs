@@ -1,9 +1,9 @@
-//! A QR code for a terminal with light letters on a dark ground.
+//! A QR code for a terminal with light text on a dark background.
 
 use qrcode::render::unicode::Dense1x2;
 use qrcode::{EcLevel, QrCode};
 
-/// The text as a QR code of half blocks, with its margin; `None` where it is too long for one.
+/// Renders the text as a QR code of half blocks, with its margin. `None` if the text is too long.
 pub fn qr(text: &str) -> Option<String> {
     let code = QrCode::with_error_correction_level(text, EcLevel::L).ok()?;
     let image = code.render::<Dense1x2>().dark_color(Dense1x2::Light).light_color(Dense1x2::Dark).build();
@@ -21,7 +21,7 @@ mod tests {
         let lines: Vec<&str> = code.lines().collect();
         assert!(lines.len() <= 36, "{}", lines.len());
         assert!(lines.iter().all(|line| line.chars().count() <= 80));
-        // Light margin first: blocks, as on a dark terminal.
+        // The light margin comes first, drawn as blocks for a dark terminal.
         assert!(lines[0].chars().all(|letter| letter == '█'));
         assert!(qr(&"A".repeat(5000)).is_none());
     }

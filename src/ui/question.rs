@@ -1,4 +1,4 @@
-//! Questions to a person, asked only where one can answer.
+//! Prompts, shown only if a user can answer them.
 
 use std::io::{BufRead, IsTerminal, Read, Write};
 use std::sync::Arc;
@@ -10,17 +10,17 @@ use crate::change::Answers;
 use crate::host::ssh::{AskHostKey, HostKeyQuestion};
 use crate::{language, printable, say};
 
-/// Whether there is a person to ask: input and messages are on a terminal.
+/// Whether prompting is possible: stdin and stderr are terminals.
 pub fn can_ask() -> bool {
     std::io::stdin().is_terminal() && std::io::stderr().is_terminal()
 }
 
-/// The answer to a job's question: yes without asking where the user said so beforehand.
+/// Returns a job's confirmation callback. With `yes`, it confirms without prompting.
 pub fn confirmation(yes: bool) -> Box<dyn Fn(&str) -> bool> {
     Box::new(move |question| yes || confirm(question))
 }
 
-/// Somebody to ask about hosts that no known-hosts file names; `None` where nobody can be asked.
+/// Returns the prompt for hosts that are in no known-hosts file; `None` if prompting is not possible.
 pub fn host_keys() -> Option<Arc<dyn AskHostKey>> {
     can_ask().then(|| Arc::new(AskPerson) as Arc<dyn AskHostKey>)
 }
@@ -47,7 +47,7 @@ fn print_unanswered(question: &str) {
     let _ = writeln!(std::io::stderr(), "{}\n{remark}", printable::message(&language::message(question)));
 }
 
-/// Asks for a yes. Anything else is a no, and so is the lack of a terminal.
+/// Asks for confirmation. Any answer but yes counts as no, and so does the lack of a terminal.
 pub fn confirm(question: &str) -> bool {
     if !can_ask() {
         print_unanswered(question);
@@ -58,7 +58,7 @@ pub fn confirm(question: &str) -> bool {
     read_yes(&mut std::io::stdin().lock())
 }
 
-/// Asks for a line of text; `default` is what an empty one stands for. `None` where nobody can be asked.
+/// Prompts for a line of text. An empty line means `default`. `None` if prompting is not possible.
 pub fn ask(question: &str, default: Option<&str>) -> Option<String> {
     if !can_ask() {
         return default.map(str::to_owned);
@@ -71,7 +71,7 @@ pub fn ask(question: &str, default: Option<&str>) -> Option<String> {
     Some(answer.trim().to_owned())
 }
 
-/// Asks for a passphrase without showing it; `None` where nobody can be asked.
+/// Prompts for a passphrase without echo. `None` if prompting is not possible.
 pub fn passphrase(question: &str) -> Option<SecretString> {
     if !can_ask() {
         return None;
@@ -80,7 +80,7 @@ pub fn passphrase(question: &str) -> Option<SecretString> {
     rpassword::prompt_password(printable::message(&language::message(question))).ok().map(SecretString::from)
 }
 
-/// Where OpenSSH keeps the public key of this algorithm on its host.
+/// Returns the path of OpenSSH's public host key for this algorithm.
 fn file_of(algorithm: &str) -> &'static str {
     match algorithm {
         "ssh-ed25519" => "/etc/ssh/ssh_host_ed25519_key.pub",

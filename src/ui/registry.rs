@@ -1,4 +1,4 @@
-//! The private registry: how it is, what it holds, what is wrong with it, and what was repaired.
+//! The private registry: its status, images, problems and repairs.
 
 use super::table;
 use crate::image::image_flaws::FlawKind;
@@ -39,7 +39,7 @@ pub fn registry_list(images: &[RegistryImage]) -> String {
     table(&["image", "from"], rows).trim_end().to_owned()
 }
 
-/// One line for each part that is not as it is to be.
+/// One line for each missing or damaged part.
 pub fn registry_report(report: &RegistryFlaws) -> String {
     if report.faulty.is_empty() {
         return complete(report.images, &report.registry);
@@ -58,7 +58,7 @@ pub fn registry_report(report: &RegistryFlaws) -> String {
     table(&["host", "image", "part", "state"], rows).trim_end().to_owned()
 }
 
-/// The images that are whole again.
+/// Lists the repaired images.
 pub fn registry_repaired(outcome: &RegistryRepairOutcome) -> String {
     let (all, repaired) = (complete(outcome.images, &outcome.registry), outcome.repaired.join("\n  "));
     match outcome.repaired.len() {

@@ -1,7 +1,7 @@
-//! A terminal whose last lines change while work goes on: lines that stay scroll by above them. indicatif draws them.
+//! A terminal with live lines at the bottom, drawn by indicatif, and permanent lines scrolling above them.
 //!
-//! The cursor rests at the begin of the line below the live ones. So whatever is written by others, a prompt after Ctrl-C included,
-//! begins on a line of its own.
+//! The cursor rests at the start of the line below the live lines. So any other output, including a prompt after Ctrl-C, starts on its own
+//! line.
 
 use std::io::Write;
 
@@ -10,7 +10,7 @@ use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
 use super::draw_target::Drawn;
 
-/// Of a terminal, in characters.
+/// A terminal's size in characters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Size {
     pub columns: usize,
@@ -21,11 +21,11 @@ pub struct Size {
 pub struct Screen<W> {
     out: W,
     drawn: Drawn,
-    /// Its message is the live lines as they stand there.
+    /// Its message is the live lines as currently displayed.
     bar: ProgressBar,
-    /// Lines that stay and wait until nobody else writes.
+    /// Permanent lines that are queued until no other writer is active.
     waiting: String,
-    /// How many others write now.
+    /// Number of other active writers.
     pauses: usize,
 }
 
@@ -33,13 +33,13 @@ impl<W: Write> Screen<W> {
     pub fn new(out: W) -> Self {
         let drawn = Drawn::default();
         let bar = ProgressBar::with_draw_target(None, ProgressDrawTarget::term_like(Box::new(drawn.clone())));
-        // The template is ours and well-formed.
+        // The template is constant and valid.
         bar.set_style(ProgressStyle::with_template("{msg}").unwrap_or_else(|_| ProgressStyle::default_spinner()));
         Self { out, drawn, bar, waiting: String::new(), pauses: 0 }
     }
 
-    /// Writes lines that stay, each with its line end, and has these live lines below them. Of those none may be empty, each must
-    /// be narrower than the terminal, and they must be fewer than its rows.
+    /// Writes the permanent lines `stays`, each with its newline, and draws `live` below them. Live lines must be non-empty, narrower than
+    /// the terminal, and fewer than its rows.
     pub fn draw(&mut self, stays: &str, live: &[String], size: Size) {
         self.waiting.push_str(stays);
         let (before, live) = (self.bar.message(), live.join("\n"));
@@ -48,29 +48,30 @@ impl<W: Write> Screen<W> {
         }
         let waiting = std::mem::take(&mut self.waiting);
         let _ = self.drawn.add(&to_last_line(&before, size));
-        // This sets the message and draws nothing yet; then the old lines go, those that stay come, and the new ones below them.
+        // This sets the message without drawing. `suspend` then clears the old lines, writes the permanent ones, and draws the new ones
+        // below.
         let _ = self.bar.clone().with_message(live).suspend(|| self.drawn.add(&waiting));
-        // The return is written too, for terminals that were told not to add it.
+        // Write the carriage return too, for terminals that are configured not to add it.
         let text = self.drawn.take().replace('\n', "\r\n");
-        // Nobody is left to tell when the terminal is gone.
+        // If the terminal is gone, the error cannot be reported anywhere.
         let _ = self.out.write_all(text.as_bytes()).and_then(|()| self.out.flush());
     }
 
-    /// Takes the live lines away, until as many [`Self::resume`] were called.
+    /// Hides the live lines until a matching call of [`Self::resume`].
     pub fn pause(&mut self, size: Size) {
         self.draw("", &[], size);
         self.pauses += 1;
     }
 
-    /// What was to be written meanwhile comes with the next drawing.
+    /// Output queued during the pause appears with the next draw.
     pub fn resume(&mut self) {
         self.pauses = self.pauses.saturating_sub(1);
     }
 }
 
-/// indicatif looks for the cursor on the last live line, and for each line on one row, as it drew them. But the cursor rests below,
-/// and a terminal that became narrower has broken lines that no longer fit. The rows that this added are cleared here, one by one:
-/// tmux keeps what stood on a screen that is cleared at once.
+/// indicatif expects the cursor on the last live line, and one row per line. But the cursor rests below them, and a terminal that became
+/// narrower has wrapped the long lines. This clears the added rows one by one, because tmux keeps the content of a screen that is cleared
+/// in one go.
 fn to_last_line(live: &str, size: Size) -> String {
     let added = |line| measure_text_width(line).div_ceil(size.columns.max(1)).saturating_sub(1);
     let added: usize = live.lines().map(added).sum();

@@ -45,7 +45,7 @@ fn or_dash(value: Option<impl ToString>) -> String {
     value.map_or_else(|| "-".into(), |value| value.to_string())
 }
 
-/// Where a file went.
+/// Shows where a file was stored.
 pub fn taken(taken: &TakenFile) -> String {
     let (file, path) = (printable::value(&taken.file.display().to_string()), taken.path.display());
     let site = taken.site.as_deref().map(printable::value).unwrap_or_default();
@@ -69,7 +69,7 @@ pub fn taken(taken: &TakenFile) -> String {
     }
 }
 
-/// Bundles and whom they are for.
+/// Lists bundles and their target sites.
 pub fn site_groups(groups: &[SiteGroup]) -> String {
     let lines = groups.iter().map(|group| {
         [

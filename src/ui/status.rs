@@ -1,11 +1,11 @@
-//! How a cluster is: first what is not healthy, then a line for each component, or every line of each.
+//! Cluster status: the unhealthy items first, then either one line per component or all lines of each.
 
 use super::table;
 use crate::language::{message, word};
 use crate::plan::status::{ClusterStatus, ConcernStatus, StatusLine};
 use crate::say;
 
-/// What does not answer is down; what answers and has a problem is degraded.
+/// An item that does not respond is down. One that responds but has a problem is degraded.
 fn state(concern: &str, healthy: bool) -> &'static str {
     match (healthy, concern) {
         (true, _) => "healthy",
@@ -14,7 +14,7 @@ fn state(concern: &str, healthy: bool) -> &'static str {
     }
 }
 
-/// What is not healthy, and a line for each concern.
+/// Shows the unhealthy items, and a line for each concern.
 pub fn status_in_short(found: &ClusterStatus) -> String {
     let mut text = String::new();
     let problems: Vec<_> = found
@@ -36,7 +36,7 @@ pub fn status_in_short(found: &ClusterStatus) -> String {
     text + &format!("{}\n\n{}", table(&["concern", "state", "detail"], concerns), verdict(found))
 }
 
-/// All that was looked at, a table for each concern under its name.
+/// Shows all checks, with a table for each concern under its name.
 pub fn status_in_full(found: &ClusterStatus) -> String {
     let mut text = String::new();
     for concern in &found.concerns {
@@ -60,7 +60,7 @@ fn cells(concern: &str, line: &StatusLine) -> [String; 4] {
     [line.host.clone(), subject.into_owned(), state, word(&line.detail).into_owned()]
 }
 
-/// The detail of a single line, and else how many are healthy.
+/// Returns the detail of a concern's only line, or else the number of healthy lines.
 fn summary(concern: &ConcernStatus) -> String {
     let (all, healthy) = (concern.lines.len(), concern.lines.iter().filter(|line| line.well).count());
     match concern.lines.as_slice() {
@@ -69,7 +69,7 @@ fn summary(concern: &ConcernStatus) -> String {
     }
 }
 
-/// What is unknown, and the last word.
+/// Lists the checks without a result, then the overall verdict.
 fn verdict(found: &ClusterStatus) -> String {
     let unknown = found.unknown.iter().map(|one| {
         let (concern, hosts, reason) = (word(one.concern), one.hosts.join(", "), message(&one.reason));

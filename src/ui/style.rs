@@ -1,4 +1,4 @@
-//! Colours, where they are wanted. They never carry a meaning that the words do not.
+//! Optional colours. They never carry a meaning that the words do not.
 
 use std::io::IsTerminal;
 
@@ -17,13 +17,13 @@ impl Style {
         Self { colours: false }
     }
 
-    /// For stderr as it is: a terminal that knows colours, and nobody who set `NO_COLOR` (no-color.org).
+    /// Uses colours if stderr is a terminal that supports them and `NO_COLOR` is not set (no-color.org).
     pub fn of_stderr() -> Self {
         let refused = std::env::var_os("NO_COLOR").is_some_and(|value| !value.is_empty());
         Self { colours: !refused && is_capable_terminal() }
     }
 
-    /// A line as it is written.
+    /// Styles a line for output.
     pub fn apply(self, line: &StyledLine) -> String {
         match line.tone {
             Tone::Heading => self.paint("1", &line.text),
@@ -34,12 +34,12 @@ impl Style {
         }
     }
 
-    /// The word before a message of trouble.
+    /// Styles the label before an error message.
     pub fn bad(self, word: &str) -> String {
         self.paint("1;31", word)
     }
 
-    /// The word before a hint.
+    /// Styles the label before a hint.
     pub fn hint(self, word: &str) -> String {
         self.paint("1;36", word)
     }

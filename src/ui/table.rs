@@ -1,4 +1,4 @@
-//! Tables without lines: what a person reads and `awk` cuts.
+//! Borderless tables, readable by people and by `awk`.
 
 use comfy_table::{ContentArrangement, Table, presets};
 
@@ -6,7 +6,7 @@ use crate::language::lines::cells;
 use crate::language::word;
 use crate::printable;
 
-/// Cells of a terminal for a name before its value.
+/// Width of the name column, in terminal cells.
 const LABEL: usize = 11;
 
 /// Rows under headers, in aligned columns two spaces apart, never wrapped.

@@ -1,4 +1,4 @@
-//! Progress on a terminal: lines for what is done, below them a line for each busy host and one for all bytes.
+//! Progress on a terminal: lines for finished work, and below them a live line for each busy host and one for transferred bytes.
 
 use std::io::{Stderr, Write};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
@@ -13,16 +13,16 @@ use crate::event::{Event, Sink};
 use crate::language::catalogue;
 use crate::{printable, say};
 
-/// How often the live lines are drawn again.
+/// Redraw interval of the live lines.
 const TICK: Duration = Duration::from_millis(100);
-/// A phase gets a live line of its own after this time, where nothing else is shown.
+/// A phase gets its own live line after this time, if nothing else is shown.
 const SLOW: Duration = Duration::from_secs(1);
-/// Signs of life, each for 250 ms.
+/// Spinner frames, each shown for 250 ms.
 const SPINNER: [char; 8] = ['⠋', '⠙', '⠸', '⠴', '⠦', '⠇', '⠏', '⠹'];
-/// Most columns of the bar.
+/// Maximum width of the progress bar, in columns.
 const BAR: usize = 30;
 
-/// The progress that is shown on stderr now. A process has one such terminal, and whoever writes to it must know of the live lines.
+/// The progress display on stderr. There is one per process, and all writers must coordinate with its live lines.
 static SHOWN: Mutex<Weak<Terminal<Stderr>>> = Mutex::new(Weak::new());
 
 /// Shows progress on stderr from now on.
@@ -30,7 +30,7 @@ pub fn start(style: Style) -> Arc<Terminal<Stderr>> {
     let terminal = Arc::new(Terminal::on(std::io::stderr(), size_of_stderr, style));
     *SHOWN.lock().unwrap_or_else(PoisonError::into_inner) = Arc::downgrade(&terminal);
     let drawn = Arc::downgrade(&terminal);
-    // Without this thread the live lines would stand still; the lines that stay come all the same.
+    // Without this thread the live lines would not update, but permanent lines still appear.
     let _ = std::thread::Builder::new().name("progress".into()).spawn(move || {
         while drawn.upgrade().is_some_and(|terminal| terminal.tick(Instant::now())) {
             std::thread::sleep(TICK);
@@ -39,14 +39,14 @@ pub fn start(style: Style) -> Arc<Terminal<Stderr>> {
     terminal
 }
 
-/// Wipes the live lines permanently: the command is done.
+/// Clears the live lines permanently, when the command is done.
 pub fn close() {
     if let Some(terminal) = shown() {
         terminal.end();
     }
 }
 
-/// Keeps the live lines away while something else is written to the terminal.
+/// Hides the live lines while something else is written to the terminal.
 pub fn aside() -> AsideWriter {
     let terminal = shown();
     if let Some(terminal) = &terminal {
@@ -72,12 +72,12 @@ fn shown() -> Option<Arc<Terminal<Stderr>>> {
 
 fn size_of_stderr() -> Size {
     let size = rustix::termios::tcgetwinsize(std::io::stderr()).ok();
-    // A terminal that does not tell has 0.
+    // A terminal of unknown size reports 0.
     let size = size.filter(|size| size.ws_col > 0 && size.ws_row > 0);
     size.map_or(Size { columns: 80, rows: 24 }, |size| Size { columns: size.ws_col.into(), rows: size.ws_row.into() })
 }
 
-/// Draws on a terminal. What changes there is wiped when it is dropped.
+/// Draws on a terminal. Clears the live lines on drop.
 pub struct Terminal<W: Write> {
     size: Box<dyn Fn() -> Size + Send + Sync>,
     style: Style,
@@ -87,9 +87,9 @@ pub struct Terminal<W: Write> {
 struct TerminalState<W> {
     screen: Screen<W>,
     narrator: Narrator,
-    /// Hosts with the steps that they are at, in the order in which they began.
+    /// Hosts and their current steps, in start order.
     busy: Vec<BusyHost>,
-    /// Phases that run, the outermost first.
+    /// The running phases, outermost first.
     phases: Vec<(String, Instant)>,
     begun: Instant,
     ended: bool,
@@ -119,7 +119,7 @@ impl<W: Write> Terminal<W> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Draws the live lines again; false when there will be none any more.
+    /// Redraws the live lines. Returns false once the display is closed.
     fn tick(&self, now: Instant) -> bool {
         let mut state = self.state();
         state.draw("", now, (self.size)());
@@ -153,7 +153,7 @@ impl<W: Write> Terminal<W> {
             }
             _ => {}
         }
-        // What no change needs no line here: the reader sees it pass.
+        // A step without changes needs no permanent line, because the user sees it pass in the live lines.
         let quiet = matches!(event, Event::StepDone { changed: 0, .. });
         if let Some(line) = line.filter(|_| !quiet) {
             let text = self.style.apply(&line) + "\n";
@@ -179,7 +179,7 @@ impl<W: Write> TerminalState<W> {
             fit(&(text + &time), columns)
         };
         let bytes = Some(self.narrator.bytes()).filter(|bytes| bytes.is_under_way());
-        // One row is the cursor's, and one at least shows what is done.
+        // Reserve one row for the cursor, and at least one for finished work.
         let room = size.rows.saturating_sub(2 + usize::from(bytes.is_some()));
         let named = if self.busy.len() > room { room.saturating_sub(1) } else { self.busy.len() };
         let title = |busy: &BusyHost| format!("{}: {}", printable::value(&busy.host), printable::value(&busy.title));
@@ -202,12 +202,12 @@ impl<W: Write> TerminalState<W> {
     }
 }
 
-/// The text, cut where it is wider than `columns`.
+/// Truncates the text to `columns`.
 fn fit(text: &str, columns: usize) -> String {
     truncate_str(text, columns, "…").into_owned()
 }
 
-/// `[=====>    ] `, or nothing where there is no room for a bar.
+/// Returns `[=====>    ] `, or an empty string if the width is too small for a bar.
 fn filled(width: usize, moved: u64, total: u64) -> String {
     if width < 5 {
         return String::new();

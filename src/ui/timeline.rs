@@ -4,10 +4,10 @@ use super::table;
 use crate::run::timeline::{StepTime, Timeline};
 use crate::{printable, quantity, say};
 
-/// Characters for the whole run.
+/// Width of the whole run, in characters.
 const WIDTH: f64 = 40.0;
 
-/// A line for each step, with a bar from its begin to its end.
+/// A line for each step, with a bar from its start to its end.
 pub fn timeline(timeline: &Timeline) -> String {
     let whole = timeline.seconds.max(1.0);
     let rows = timeline.steps.iter().map(|step| {

@@ -1,8 +1,8 @@
-//! The least versions of programs with which a cluster can be made. Older ones are found out late: on hosts that are changed already.
+//! The minimum component versions for creating a cluster. Older ones would fail late, on hosts that are already changed.
 
 use super::{is_before, number};
 
-/// A component that is older than it may be.
+/// A component that is below its minimum version.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TooOld {
     /// `2.0`
@@ -11,10 +11,10 @@ pub struct TooOld {
     pub because: &'static str,
 }
 
-/// Component, least version, and what does not work with an older one.
+/// Component, minimum version, and what fails with an older one.
 const LEAST: &[(&str, &str, &str)] = &[
     ("containerd", "2.0", "it does not read the configuration that kk writes"),
-    // containerd 2 has no other version of the runtime interface than the first.
+    // containerd 2 supports only version 1 of the CRI.
     ("crictl", "1.24", "it does not speak with containerd 2"),
     // `helm show crds`, `helm uninstall --wait`.
     ("helm", "3.7", "it lacks commands that kk uses"),
@@ -23,7 +23,8 @@ const LEAST: &[(&str, &str, &str)] = &[
     ("docker-compose", "2.24.4", "it does not read the configuration of Harbor"),
 ];
 
-/// The least etcd that kubeadm of a release takes (`MinExternalEtcdVersion` in cmd/kubeadm/app/constants): from this release of Kubernetes on.
+/// Pairs of a Kubernetes release and the minimum etcd that kubeadm accepts from that release on (`MinExternalEtcdVersion` in
+/// cmd/kubeadm/app/constants).
 const ETCD: &[(&str, &str)] = &[
     ("1.31", "3.5.11"),
     ("1.31.14", "3.5.24"),
@@ -35,7 +36,7 @@ const ETCD: &[(&str, &str)] = &[
     ("1.34.2", "3.5.24"),
 ];
 
-/// Whether a component is older than it may be with a release of Kubernetes; an empty one stands for any.
+/// Checks a component against its minimum version for a Kubernetes release. An empty release means any.
 pub fn too_old(component: &str, version: &str, kubernetes: &str) -> Option<TooOld> {
     let (least, because) = match component {
         "etcd" => {

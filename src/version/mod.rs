@@ -1,11 +1,11 @@
-//! Versions of programs, for both sides of the air gap: how they are compared, and the least ones that `kk` works with. Projects
-//! write them, not always as semantic versioning asks: `20.10.8`, `18.09.9`, `2`.
+//! Component versions, for both sides of the air gap: comparison, and the minimum versions that `kk` supports. Projects do not always
+//! follow semantic versioning: `20.10.8`, `18.09.9`, `2`.
 
 mod least;
 
 pub use least::{TooOld, too_old};
 
-/// The version without its `v`, where it may stand in an address and in a path; otherwise `None`.
+/// Returns the version without its `v`, or `None` if it is not safe to use in a URL and a path.
 pub fn number(version: &str) -> Option<&str> {
     let number = version.strip_prefix('v').unwrap_or(version);
     let plain = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-' | b'+' | b'_');
@@ -16,7 +16,7 @@ pub fn number(version: &str) -> Option<&str> {
     usable.then_some(number)
 }
 
-/// Whether `version` is below `limit`, comparing the numbers between the dots; what is absent counts as 0.
+/// Whether `version` is below `limit`, comparing the numbers between the dots. Missing numbers count as 0.
 pub fn is_before(version: &str, limit: &str) -> bool {
     let (version, limit) = (numbers(version), numbers(limit));
     let length = version.len().max(limit.len());

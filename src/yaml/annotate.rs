@@ -1,7 +1,7 @@
-//! Writes a sample of a kind as a file that explains itself: every field, with what its schema says about it.
+//! Writes a sample of a kind as a self-documenting file: every field, with its description from the schema.
 //!
-//! Fields of the sample are written as they are. All other fields are written as comments with their defaults, so that
-//! taking the `#` away puts them into force: prose has a space after its `#`, a field has none.
+//! The sample's fields are written as they are. All other fields are commented out with their defaults, so removing the `#` enables them.
+//! Prose has a space after its `#`; a field has none.
 
 use serde_json::{Map, Value};
 
@@ -25,7 +25,7 @@ struct Annotator<'s> {
 }
 
 impl<'s> Annotator<'s> {
-    /// The schema behind a reference, or the choice beside null.
+    /// Resolves a reference, or picks the non-null alternative.
     fn resolve(&self, schema: &'s Value) -> &'s Value {
         let mut schema = schema;
         for _ in 0..16 {
@@ -47,7 +47,7 @@ impl<'s> Annotator<'s> {
 
     fn object(&self, schema: &'s Value, sample: Option<&Value>, indent: usize, out: &mut String) {
         let properties = self.properties(schema);
-        // The parts of a long file stand apart.
+        // Separate the sections of a long file.
         let apart = indent == 2 && properties.is_some_and(|properties| properties.len() > 6);
         for (key, property) in properties.into_iter().flatten() {
             let value = sample.and_then(|sample| sample.get(key));
@@ -73,7 +73,7 @@ impl<'s> Annotator<'s> {
         }
     }
 
-    /// A field that the sample has.
+    /// Writes a field that the sample has.
     fn field(&self, key: &str, property: &'s Value, value: &Value, indent: usize, out: &mut String) {
         let items = self.resolve(property).get("items");
         let elements = items.filter(|items| self.properties(items).is_some());
@@ -85,7 +85,7 @@ impl<'s> Annotator<'s> {
             (Value::Array(values), Some(element)) if !values.is_empty() => {
                 out.push_str(&format!("{:indent$}{key}:\n", ""));
                 for (index, value) in values.iter().enumerate() {
-                    // The first element explains itself; the others show what most of them need.
+                    // Only the first element is annotated; the others show the commonly needed fields.
                     let mut lines = String::new();
                     match index {
                         0 => self.object(element, Some(value), indent + 4, &mut lines),
@@ -106,7 +106,7 @@ impl<'s> Annotator<'s> {
         }
     }
 
-    /// A field that the sample does not have, with its default.
+    /// Writes a field that the sample lacks, with its default.
     fn default(&self, key: &str, property: &'s Value, out: &mut String) {
         if self.properties(property).is_some() {
             out.push_str(&format!("{key}:\n"));
@@ -126,14 +126,14 @@ impl<'s> Annotator<'s> {
         }
     }
 
-    /// What the schema says about a field.
+    /// Returns a field's description from the schema.
     fn says(&self, property: &'s Value) -> String {
         let text = property.get("description").or_else(|| self.resolve(property).get("description"));
         let text = text.and_then(Value::as_str).unwrap_or_default().replace('\n', " ").replace('`', "");
         meaning(&text).replace("(kk)", &say!("(Added by kk.)"))
     }
 
-    /// What the schema says about a field, as comments.
+    /// Writes a field's description as comments.
     fn prose(&self, property: &'s Value, indent: usize, out: &mut String) {
         let resolved = self.resolve(property);
         let mut text = self.says(property);
@@ -142,7 +142,7 @@ impl<'s> Annotator<'s> {
             let names = fields.keys().map(String::as_str).collect::<Vec<_>>().join(", ");
             text.push_str(&say!(" Each has: {names}.", names));
         }
-        // The sign of a comment and the space after it.
+        // Allow for the `#` and the space after it.
         for line in wrap(text.trim_start(), (WIDTH - 3).saturating_sub(indent)).lines() {
             out.push_str(&format!("{:indent$}# {line}\n", ""));
         }

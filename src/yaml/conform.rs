@@ -1,8 +1,8 @@
-//! Holds a tree against the JSON schema of its kind, and makes of it the value that the schema describes.
+//! Validates a tree against the JSON schema of its kind, and converts it to the value that the schema describes.
 //!
-//! Only the parts of JSON schema that schemars derives from our structs are understood: `type`, `properties`,
-//! `required`, `additionalProperties`, `items`, `$ref` into `$defs`, `anyOf` (with null, or of text and keys with values),
-//! `enum`, `oneOf` with `const`. `x-hint` is the hint for an invalid number, and `x-hints` has those for unknown keys.
+//! Supports only the parts of JSON schema that schemars derives from our structs: `type`, `properties`, `required`, `additionalProperties`,
+//! `items`, `$ref` into `$defs`, `anyOf` (with null, or of a string and a mapping), `enum`, `oneOf` with `const`. `x-hint` is the hint for
+//! an invalid number, and `x-hints` has those for unknown keys.
 
 use serde_json::{Map, Value};
 
@@ -11,24 +11,24 @@ use super::path::nearest;
 use super::signs::OddText;
 use super::{Problem, Segment, YamlPath, scalar};
 
-/// A problem and its place.
+/// A problem and its position.
 pub struct SchemaProblem {
     pub at: Position,
     pub problem: Problem,
 }
 
-/// What a tree is when it is read by a schema.
+/// The result of reading a tree with a schema.
 pub struct Conformed {
-    /// The value, without the parts that are wrong; what is required and missing is empty.
+    /// The value without its invalid parts. Missing required fields are empty.
     pub value: Value,
     pub found: Vec<SchemaProblem>,
-    /// What is no error, and may not be meant.
+    /// Warnings: valid input that may be unintended.
     pub doubts: Vec<SchemaProblem>,
-    /// Parts of it stand in the wrong place, so that the value lacks them.
+    /// Some parts are misplaced, so the value lacks them.
     pub is_misplaced: bool,
 }
 
-/// Reads a tree by a schema; every problem is found, not only the first.
+/// Reads a tree with a schema, and reports all problems, not only the first.
 pub fn conform(node: &YamlNode, schema: &Value) -> Conformed {
     let mut reader = SchemaReader {
         root: schema,
@@ -44,21 +44,20 @@ pub fn conform(node: &YamlNode, schema: &Value) -> Conformed {
     Conformed { value: value.unwrap_or_else(|| empty(&schema)), found, doubts, is_misplaced }
 }
 
-/// Fields by which people and programs log in, and hosts are set: texts of a Latin keyboard.
+/// Fields for logins and host settings, which are expected to be typed on a Latin keyboard.
 const LOGINS: [&str; 3] = ["user", "username", "timezone"];
 
 struct SchemaReader<'s> {
     root: &'s Value,
     found: Vec<SchemaProblem>,
     doubts: Vec<SchemaProblem>,
-    /// The mappings around the present one, outermost first: their paths, what they may have, and what they have.
+    /// The enclosing mappings, outermost first: their paths, allowed keys and actual keys.
     above: Vec<EnclosingMapping<'s>>,
-    /// Where keys belong that stand elsewhere because of their indentation.
+    /// The correct paths of keys that wrong indentation has misplaced.
     moved: Vec<YamlPath>,
     is_misplaced: bool,
 }
 
-/// A mapping around others.
 struct EnclosingMapping<'s> {
     path: YamlPath,
     properties: Option<&'s Map<String, Value>>,
@@ -84,7 +83,7 @@ impl<'s> Schema<'s> {
 impl<'s> SchemaReader<'s> {
     fn resolve(&self, schema: &'s Value) -> Schema<'s> {
         let mut schema = schema;
-        // References of derived schemas are never longer than this; a cycle would be.
+        // Reference chains in derived schemas are never this long, so the limit stops only cycles.
         for _ in 0..16 {
             if let Some(name) =
                 schema.get("$ref").and_then(Value::as_str).and_then(|path| path.strip_prefix("#/$defs/"))
@@ -100,14 +99,13 @@ impl<'s> SchemaReader<'s> {
         let kind = match schema.get("type") {
             Some(Value::String(kind)) => Some(kind.as_str()),
             Some(Value::Array(kinds)) => kinds.iter().filter_map(Value::as_str).find(|kind| *kind != "null"),
-            // Texts of which each is described.
+            // An enum of strings with a description for each.
             _ => schema.get("oneOf").map(|_| "string"),
         };
         Schema { object: schema.as_object(), kind }
     }
 
-    /// The schema for a node that may be written in several ways: the first that the node can be. Where it can be none of them,
-    /// the first way of all, which is then asked for.
+    /// Picks the first alternative of a schema that fits the node. If none fits, picks the first, which the error then asks for.
     fn resolve_for(&self, schema: &'s Value, node: &YamlNode) -> Schema<'s> {
         let mut whole = schema;
         while let Some(name) = whole.get("$ref").and_then(Value::as_str).and_then(|path| path.strip_prefix("#/$defs/"))
@@ -128,7 +126,7 @@ impl<'s> SchemaReader<'s> {
         self.found.push(SchemaProblem { at, problem });
     }
 
-    /// The value of a node; none when it is left empty or is wrong.
+    /// Returns the value of a node; `None` if it is empty or invalid.
     fn value(&mut self, node: &YamlNode, schema: &Schema<'s>, path: &YamlPath) -> Option<Value> {
         let Some(kind) = schema.kind else { return self.open(node) };
         if node.is_null() {
@@ -173,7 +171,7 @@ impl<'s> SchemaReader<'s> {
         }
     }
 
-    /// Looks for what a login or a host would take to the letter, and its author did not mean.
+    /// Checks for characters that a login or a host would take literally, but that the author did not intend.
     fn look(&mut self, at: Position, scalar: &Scalar, schema: &Schema<'s>, path: &YamlPath) {
         let is_secret = schema.get("writeOnly").is_some();
         let name = match path.0.last() {
@@ -211,7 +209,7 @@ impl<'s> SchemaReader<'s> {
         self.doubts.push(SchemaProblem { at, problem: Problem::new(path.clone(), message).hint(hint) });
     }
 
-    /// One of a few texts. In place of another one stands the nearest, so that what depends on it is checked as it was meant.
+    /// Reads an enum value. An invalid one is replaced by the nearest, so that dependent fields are checked as intended.
     fn choice(&mut self, at: Position, scalar: &Scalar, known: &[&str], path: &YamlPath) -> Option<Value> {
         let given = scalar.text.as_str();
         if known.contains(&given) {
@@ -224,7 +222,7 @@ impl<'s> SchemaReader<'s> {
     }
 
     fn boolean(&mut self, at: Position, scalar: &Scalar, path: &YamlPath) -> Option<Value> {
-        // In quotes it can mean nothing else either.
+        // Accept it in quotes too, because it cannot mean anything else.
         let meant = scalar::boolean(&scalar.text);
         if meant.is_none() {
             let message = format!("{path} must be true or false, not {}", quoted(scalar));
@@ -276,7 +274,7 @@ impl<'s> SchemaReader<'s> {
             if item.is_null() && element.kind.is_some() {
                 self.problem(item.at, Problem::new(path.clone(), format!("{path} is empty")));
             }
-            // A wrong element keeps its place, so that the addresses of those after it stay right.
+            // An invalid element keeps its position, so that the paths of later elements stay correct.
             values.push(self.value(item, &element, &path).unwrap_or_else(|| empty(&element)));
         }
         Some(Value::Array(values))
@@ -301,7 +299,7 @@ impl<'s> SchemaReader<'s> {
                 self.problem(entry.key_at, problem);
             }
             let property_schema = self.resolve_for(property, &entry.value);
-            // In a map of the user's own keys, one whose value cannot be right may belong to a mapping around it.
+            // In a map with user-defined keys, a key whose value has the wrong shape may belong to an enclosing mapping.
             let is_misshapen = matches!(entry.value.content, NodeContent::Mapping(_))
                 && property_schema.kind.is_some_and(|kind| kind != "object");
             if known.is_none() && is_misshapen && self.is_moved(mapping, index, entry, schema, path) {
@@ -312,7 +310,7 @@ impl<'s> SchemaReader<'s> {
                 Some(value) => {
                     object.insert(entry.key.clone(), value);
                 }
-                // In a map of the user's own keys, an empty value is one; elsewhere it means the default.
+                // In a map with user-defined keys, an empty value is a value. Elsewhere it means the default.
                 None if known.is_none() => {
                     object.insert(entry.key.clone(), empty(&property_schema));
                 }
@@ -370,7 +368,7 @@ impl<'s> SchemaReader<'s> {
         let free = properties.into_iter().flat_map(Map::keys).map(String::as_str).filter(|key| !taken.contains(key));
         let near = nearest(&entry.key, free);
         let place = if path.0.is_empty() { String::new() } else { format!(" in {path}") };
-        // What has no value may be the rest of one that lacks its quotes, and that may be a secret.
+        // A key without a value may be the rest of an unquoted value, which may be a secret.
         let stray = entry.value.is_null() && near.is_none();
         let message = match entry.key.split_once(char::is_whitespace) {
             _ if stray => format!("unknown key{place}, without a value"),
@@ -390,7 +388,7 @@ impl<'s> SchemaReader<'s> {
         self.problem(entry.key_at, problem);
     }
 
-    /// Finds a key that is indented too far or too little: one error for each part of the file that was moved.
+    /// Detects a key with wrong indentation. Reports one error for each misplaced part of the file.
     fn is_moved(
         &mut self,
         mapping: &Mapping,
@@ -416,14 +414,14 @@ impl<'s> SchemaReader<'s> {
             self.is_misplaced = true;
             return true;
         }
-        // The nearest key above that has nothing else in it, or keys that go with this one.
+        // The nearest key above that is empty, or contains keys that belong with this one.
         let before = mapping.entries.iter().take(index).rev();
         let home = before.map(|before| (before, self.inside(schema, &before.key))).find(|(before, inside)| {
             let lacks = match &before.value.content {
                 NodeContent::Mapping(inner) => inner.entry(key).is_none(),
                 _ => before.value.is_null(),
             };
-            // An empty map of the user's own keys takes one that has fields of its values.
+            // An empty map with user-defined keys accepts a key that has the fields of its values.
             let values =
                 schema.properties().and_then(|all| self.resolve(all.get(&before.key)?).get("additionalProperties"));
             let fields = values.and_then(|values| self.resolve(values).properties()).filter(|_| before.value.is_null());
@@ -445,22 +443,22 @@ impl<'s> SchemaReader<'s> {
         true
     }
 
-    /// What a key of a mapping may have below it.
+    /// Returns the properties allowed below a key of a mapping.
     fn inside(&self, schema: &Schema<'s>, key: &str) -> Option<&'s Map<String, Value>> {
         self.resolve(schema.properties()?.get(key)?).properties()
     }
 
-    /// Where else in the schema a key is at home.
+    /// Finds another place in the schema where the key is valid.
     fn elsewhere(&self, schema: &'s Value, key: &str, path: &YamlPath, depth: usize) -> Option<YamlPath> {
         let properties = self.resolve(schema).properties().filter(|_| depth < 5)?;
-        // `name`, `type` and the like are at home in many places.
+        // `name`, `type` and similar keys are valid in many places.
         if properties.contains_key(key) && depth > 0 && key.len() > 5 {
             return Some(path.clone());
         }
         properties.iter().find_map(|(name, property)| self.elsewhere(property, key, &path.key(name), depth + 1))
     }
 
-    /// A value where the schema leaves open what it is.
+    /// Converts a value whose type the schema leaves open.
     fn open(&mut self, node: &YamlNode) -> Option<Value> {
         Some(match &node.content {
             NodeContent::Scalar(scalar) if scalar.is_null() => Value::Null,
@@ -475,7 +473,7 @@ impl<'s> SchemaReader<'s> {
     }
 }
 
-/// The texts that a schema allows, where it names them: schemars writes `enum`, or `oneOf` where values are described.
+/// Returns the strings that a schema allows, if it lists them. schemars writes `enum`, or `oneOf` if the values have descriptions.
 fn choices<'s>(schema: &Schema<'s>) -> Option<Vec<&'s str>> {
     let described = |one: &'s Value| one.get("const").map_or_else(|| one.get("enum"), Some);
     let values: Vec<&Value> = match (schema.get("enum"), schema.get("oneOf")) {
@@ -488,7 +486,7 @@ fn choices<'s>(schema: &Schema<'s>) -> Option<Vec<&'s str>> {
     Some(texts.filter_map(Value::as_str).collect())
 }
 
-/// Where a list of mappings goes wrong that has a dash before each key: the first element that has none of the keys before it.
+/// Detects a list of mappings with a stray dash before each key. Returns the first element that shares no key with those before it.
 fn torn(items: &[YamlNode]) -> Option<usize> {
     let keys = |node: &YamlNode| match &node.content {
         NodeContent::Mapping(mapping) => mapping.entries.iter().map(|entry| entry.key.clone()).collect::<Vec<_>>(),
@@ -496,12 +494,12 @@ fn torn(items: &[YamlNode]) -> Option<usize> {
     };
     let first = items.first().map(keys).filter(|keys| keys.len() == 1)?;
     let second = items.get(1).map(keys).filter(|keys| !keys.is_empty())?;
-    // Elements that say different things of the same kind, such as `{name: a}` and `{path: b}`, have more of them behind.
+    // In a real list of differing elements, such as `{name: a}` and `{path: b}`, later elements repeat those keys.
     let alone = items.iter().skip(1).all(|item| !keys(item).iter().any(|key| first.contains(key)));
     (alone && !second.iter().any(|key| first.contains(key))).then_some(1)
 }
 
-/// What stands in for a value that is wrong, so that the rest of the file can still be checked.
+/// Returns a placeholder for an invalid value, so that the rest of the file can still be checked.
 fn empty(schema: &Schema) -> Value {
     match schema.kind {
         Some("string") => Value::String(String::new()),
@@ -527,7 +525,7 @@ fn describe(kind: &str) -> &'static str {
     }
 }
 
-/// A scalar for a message: only where the schema wants a number or a boolean, which no secret is.
+/// Quotes a scalar for a message. Use only if the schema expects a number or a boolean, which is never a secret.
 fn quoted(scalar: &Scalar) -> String {
     match scalar.text.chars().count() > 40 {
         true => "a long text".into(),

@@ -10,9 +10,9 @@ use std::sync::{Mutex, PoisonError};
 pub struct Diagnostic {
     /// The file as the user named it.
     pub file: String,
-    /// From 1.
+    /// Starts at 1.
     pub line: usize,
-    /// From 1, in characters.
+    /// Starts at 1; counts characters.
     pub column: usize,
     /// What is wrong; a sentence without a full stop. Never the text of a secret.
     pub message: String,
@@ -56,13 +56,13 @@ pub enum LoadError {
         #[source]
         source: std::io::Error,
     },
-    /// The file is wrong.
+    /// The file is invalid.
     #[error("{} has {}", path.display(), count(diagnostics.0.len()))]
     Faulty { path: PathBuf, diagnostics: Diagnostics },
 }
 
 impl LoadError {
-    /// Every error of the file, for people; empty when the file could not be read at all.
+    /// Returns every error of the file, human-readable. Empty if the file could not be read at all.
     pub fn details(&self) -> Vec<String> {
         match self {
             Self::Read { .. } => Vec::new(),
@@ -78,17 +78,17 @@ fn count(errors: usize) -> String {
     }
 }
 
-/// What stands in a file and its author may not have meant, such as a password that ends before a `#`. Clusters run with such files, so
-/// it is no error: it is told when the command ends.
+/// Warnings about content that the author may not have intended, such as a password cut off at a `#`. Clusters run with such files, so
+/// these are not errors. They are printed when the command ends.
 static DOUBTS: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
 
-/// Keeps doubts about a file for the end of the command.
+/// Stores a file's warnings until the end of the command.
 pub(super) fn keep_doubts(found: Diagnostics) {
     let mut doubts = DOUBTS.lock().unwrap_or_else(PoisonError::into_inner);
     doubts.extend(found.0.iter().map(ToString::to_string));
 }
 
-/// The doubts about all files that were read, each once.
+/// Returns the warnings of all files that were read, without duplicates.
 pub fn doubts() -> Vec<String> {
     DOUBTS.lock().unwrap_or_else(PoisonError::into_inner).iter().cloned().collect()
 }

@@ -1,4 +1,4 @@
-//! A file that was read: its documents, and the way from one of them to a struct.
+//! A parsed file: its documents, and their conversion to structs.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -24,17 +24,17 @@ fn schema_of<T: JsonSchema>() -> Arc<Value> {
     schemas.entry(T::schema_id()).or_insert_with(|| Arc::new(schemars::schema_for!(T).into())).clone()
 }
 
-/// A file's text as trees, with the faults of the YAML that did not keep it from being read.
+/// A file's documents as trees, with any recoverable YAML errors.
 pub struct ParsedFile {
     /// The file as the user named it.
     file: String,
     documents: Vec<YamlNode>,
     faults: Vec<YamlFault>,
-    /// Signs that explain errors in their lines.
+    /// Look-alike characters that explain errors on their lines.
     foreign: Vec<ForeignSign>,
 }
 
-/// Reads a file of the user's.
+/// Reads a user's file.
 pub fn read(path: &FilePath, what: DocumentKind) -> Result<ParsedFile, LoadError> {
     let bytes = disk::read(path, what).map_err(|source| LoadError::Read { path: path.to_owned(), source })?;
     let faulty = |diagnostics| LoadError::Faulty { path: path.to_owned(), diagnostics };
@@ -59,11 +59,11 @@ pub fn parse(file: &str, bytes: &[u8]) -> Result<ParsedFile, Diagnostics> {
     })?;
     let foreign = foreign(&text);
     let stream = parse::parse(&text).map_err(|fault| {
-        // What is wrong in a line may show only in the next one.
+        // An error in one line may only be detected in the next.
         let lines = fault.at.line.saturating_sub(1)..=fault.at.line;
         refuse(signs::explaining(&foreign, lines).map_or(fault, ForeignSign::fault))
     })?;
-    // An empty document between two separators is nobody's mistake.
+    // An empty document between two separators is not an error.
     let documents: Vec<YamlNode> = stream.documents.into_iter().filter(|document| !document.is_null()).collect();
     if documents.is_empty() {
         return Err(refuse(YamlFault { at: start, message: "the file is empty".into(), hint: None }));
@@ -71,19 +71,18 @@ pub fn parse(file: &str, bytes: &[u8]) -> Result<ParsedFile, Diagnostics> {
     Ok(ParsedFile { file: file.to_owned(), documents, faults: stream.faults, foreign })
 }
 
-/// Checks that a text is YAML, whatever it says: of a file that another program reads.
+/// Checks only the YAML syntax, for a file that another tool reads.
 pub fn check_syntax(file: &str, text: &str) -> Result<(), Diagnostics> {
     parse::check(text).map_err(|fault| Diagnostics(vec![diagnostic(file, fault)]))
 }
 
-/// What the first document of a text says, as Kubernetes' own reader understands it: of two equal keys, the last one counts. `None` where it
-/// says nothing, or cannot be read.
+/// Parses the first document as Kubernetes' own reader does: with duplicate keys, the last wins. `None` if it is empty or invalid.
 pub fn open(text: &str) -> Option<Value> {
     let document = parse::parse_leniently(text).ok()?.documents.into_iter().next()?;
     (!document.is_null()).then(|| conform(&document, &Value::Bool(true)).value)
 }
 
-/// How many bytes at the beginning are UTF-8.
+/// Returns the length of the valid UTF-8 prefix.
 fn valid_up_to(bytes: &[u8]) -> usize {
     std::str::from_utf8(bytes).map_or_else(|error| error.valid_up_to(), str::len)
 }
@@ -94,10 +93,10 @@ impl ParsedFile {
         self.documents.first().and_then(|document| document.text_of("kind"))
     }
 
-    /// Reads the first document as a struct, and checks it: against the struct's schema, then by `validate`. All
-    /// errors come at once, but for those of `validate` that only follow from an earlier one.
+    /// Reads the first document as a struct, and checks it against the struct's schema, then with `validate`. Reports all errors together,
+    /// except those of `validate` that only follow from an earlier one.
     ///
-    /// `others` says what to do with a further document, by its kind: an error, or nothing.
+    /// `others` is called with the kind of each further document, and returns an error or `None`.
     pub fn check<T: DeserializeOwned + JsonSchema>(
         &self,
         kind: &str,
@@ -120,7 +119,7 @@ impl ParsedFile {
                 found.push(SchemaProblem { at: document.at, problem });
             }
         }
-        // The reason would show the value, which may be a secret; that it does not fit is a mistake of the schema's.
+        // Drop serde's error, which would show the value, possibly a secret. A mismatch here is a bug in the schema.
         let Ok(value) = serde_json::from_value::<T>(conformed.value) else {
             let problem = Problem::new(super::YamlPath::default(), format!("the file is not a {kind}"));
             if found.is_empty() {
@@ -129,7 +128,7 @@ impl ParsedFile {
             return Err(self.diagnostics(found));
         };
         let first: Vec<super::YamlPath> = found.iter().map(|found| found.problem.path.clone()).collect();
-        // Of parts that stand in the wrong place, nothing else can be said.
+        // With misplaced parts, further validation would be meaningless.
         let further = if conformed.is_misplaced { Vec::new() } else { validate(&value) };
         for problem in further {
             if !first.iter().any(|path| !path.0.is_empty() && path.touches(&problem.path)) {
@@ -144,12 +143,12 @@ impl ParsedFile {
         Err(self.diagnostics(found))
     }
 
-    /// Where the value of an address stands in the first document; see [`YamlNode::locate`].
+    /// Returns the position of a path's value in the first document; see [`YamlNode::locate`].
     pub fn locate(&self, path: &super::YamlPath) -> Option<Position> {
         self.documents.first().map(|root| root.locate(path))
     }
 
-    /// Where the key of an address stands in the first document, where it has it.
+    /// Returns the position of a path's key in the first document, if it exists.
     pub fn key_at(&self, path: &super::YamlPath) -> Option<Position> {
         self.documents.first()?.key_at(path)
     }
@@ -159,12 +158,12 @@ impl ParsedFile {
         self.documents.first()?.text(path)
     }
 
-    /// Whether the first document has a value at this address.
+    /// Whether the first document has a value at this path.
     pub fn has(&self, path: &super::YamlPath) -> bool {
         self.documents.first().is_some_and(|root| root.has(path))
     }
 
-    /// The further documents of a kind, as open values.
+    /// Returns the further documents of a kind, as untyped values.
     pub fn further(&self, kind: &str) -> Vec<Value> {
         let documents = self.documents.iter().skip(1).filter(|document| document.text_of("kind") == Some(kind));
         documents.map(|document| conform(document, &Value::Bool(true)).value).collect()
@@ -181,7 +180,7 @@ impl ParsedFile {
         let signs = all.iter().filter_map(|one| signs::explaining(&self.foreign, one.line..=one.line));
         let explained: Vec<_> =
             signs.filter(|sign| sign.in_key).map(|sign| diagnostic(&self.file, sign.fault())).collect();
-        // Whatever else is wrong may follow from a line that means something else than it looks like.
+        // Other errors may be consequences of a line with look-alike characters.
         if !explained.is_empty() {
             all = explained;
         }

@@ -1,14 +1,14 @@
-//! What a schema says about one field, for people: `kk explain`.
+//! The schema's description of one field, for `kk explain`.
 
 use serde::Serialize;
 use serde_json::Value;
 
 use super::nearest;
 
-/// Deeper than any file of ours; what refers to itself ends here.
+/// Depth limit for recursive schemas, deeper than any real file.
 const DEEPEST: usize = 12;
 
-/// A field of a kind of files.
+/// A field of a file kind.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct YamlField {
@@ -20,14 +20,14 @@ pub struct YamlField {
     pub required: bool,
     /// Never shown, logged or journalled.
     pub secret: bool,
-    /// `None` where a field that is left out has no value.
+    /// `None` if the field has no default.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub default: Option<Value>,
     pub meaning: String,
-    /// The values that it may have, where only some are allowed.
+    /// The allowed values, if they are restricted.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub choices: Vec<FieldChoice>,
-    /// The fields below.
+    /// The subfields.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub fields: Vec<YamlField>,
 }
@@ -40,20 +40,18 @@ pub struct FieldChoice {
     pub meaning: String,
 }
 
-/// A path that leads nowhere.
+/// A path that matches no field.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unknown {
-    /// The field that has none of this name, empty for the file itself.
+    /// The field that has no child with this name; empty for the file itself.
     pub parent: String,
     pub name: String,
-    /// Where the field probably is.
+    /// Paths that were probably meant.
     pub near: Vec<String>,
 }
 
-/// The field at a path such as `spec.hosts.address`, with all below it. Lists need no index, maps may have a key of the user's.
-///
-/// # Errors
-/// There is no such field.
+/// Returns the field at a path such as `spec.hosts.address`, with its subfields. Lists need no index, and maps may have a user-defined key.
+/// Fails if there is no such field.
 pub fn field(schema: &Value, path: &str) -> Result<YamlField, Unknown> {
     let root = describe(schema, &FieldSchema { path: String::new(), schema, required: true }, 0);
     let mut found = &root;
@@ -71,8 +69,8 @@ pub fn field(schema: &Value, path: &str) -> Result<YamlField, Unknown> {
     Ok(found.clone())
 }
 
-/// The fields that were probably meant: one beside it that is spelled like it, those of that very name elsewhere, or those that
-/// are spelled like it elsewhere.
+/// Returns the fields that were probably meant: a sibling with a similar name, fields elsewhere with the same name, or fields elsewhere
+/// with a similar name.
 fn near<'f>(root: &'f YamlField, parent: &'f YamlField, name: &str) -> Vec<&'f YamlField> {
     let called = |name: &str| root.all().filter(|field| field.name() == name).collect::<Vec<_>>();
     if let Some(near) = nearest(name, parent.names()) {
@@ -131,7 +129,7 @@ fn describe(root: &Value, place: &FieldSchema, depth: usize) -> YamlField {
     }
 }
 
-/// A doc comment in one line, without marks for code.
+/// Joins a doc comment into one line, without backticks.
 fn prose(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ").replace('`', "")
 }
@@ -139,9 +137,9 @@ fn prose(text: &str) -> String {
 /// What a schema allows.
 struct Shape<'s> {
     kind: String,
-    /// The schema whose properties are the fields below: of the elements, where it is a list or a map.
+    /// The schema whose properties are the subfields. For a list or a map, that of its elements.
     object: &'s Value,
-    /// What leads from the field to these: `[]` for each list, `.*` for each map.
+    /// The path suffix from the field to its subfields: `[]` for each list, `.*` for each map.
     step: String,
 }
 
@@ -169,7 +167,7 @@ impl<'s> Shape<'s> {
     }
 }
 
-/// The schema behind a reference, or the choice beside null: the one with fields, where several are allowed.
+/// Resolves a reference, or picks the non-null alternative. Among several, prefers the one with fields.
 fn resolve<'s>(root: &'s Value, schema: &'s Value) -> &'s Value {
     let mut schema = schema;
     for _ in 0..DEEPEST {
@@ -186,7 +184,7 @@ fn resolve<'s>(root: &'s Value, schema: &'s Value) -> &'s Value {
     schema
 }
 
-/// The texts that a schema allows: schemars writes `enum`, or `oneOf` where values are described.
+/// Returns the strings that a schema allows. schemars writes `enum`, or `oneOf` if the values have descriptions.
 fn choices(schema: &Value) -> Vec<FieldChoice> {
     let texts = |values: &Value, meaning: &Value| -> Vec<FieldChoice> {
         let values = values.as_array().into_iter().flatten().filter_map(Value::as_str).filter(|text| !text.is_empty());
@@ -207,7 +205,7 @@ fn says_something(default: &Value) -> bool {
         Value::Null => false,
         Value::String(text) => !text.is_empty(),
         Value::Array(items) => !items.is_empty(),
-        // The defaults of an object stand at its fields.
+        // An object's defaults are shown on its fields.
         Value::Object(_) => false,
         _ => true,
     }

@@ -1,9 +1,8 @@
-//! Reads the YAML files that users write, and says where and why one is wrong.
+//! Reads the YAML files that users write, and reports where and why one is invalid.
 //!
-//! A file goes through four gates, and the errors of all that can be reached come at once: its syntax, the schema of
-//! its kind (unknown keys, wrong types, missing keys), and what only the kind itself knows (a role naming a host that
-//! is not there). Every error carries file, line and column, and no error ever shows the text around it: that may be
-//! a password.
+//! A file is checked in stages, and the errors of all stages that can run are reported together: its syntax, the schema of its kind
+//! (unknown keys, wrong types, missing keys), and the kind's own rules (such as a role that names an unknown host). Every error has file,
+//! line and column. No error shows the surrounding text, which may be a password.
 
 mod annotate;
 mod conform;

@@ -1,6 +1,6 @@
-//! A YAML document as a tree in which every node knows where it stands.
+//! A YAML document as a tree in which every node has its position.
 //!
-//! Nothing here is `Debug`: a tree holds passwords.
+//! Nothing here is `Debug`, because a tree contains passwords.
 
 use super::signs::OddText;
 use super::{Segment, YamlPath};
@@ -12,14 +12,13 @@ pub struct Position {
     pub column: usize,
 }
 
-/// A value with its place.
+/// A value with its position.
 #[derive(Clone)]
 pub struct YamlNode {
     pub at: Position,
     pub content: NodeContent,
 }
 
-/// What a node is.
 #[derive(Clone)]
 pub enum NodeContent {
     Scalar(Scalar),
@@ -33,11 +32,11 @@ pub struct Scalar {
     pub text: String,
     /// Written without quotes and not as a block, so that it may be a number, a boolean or null.
     pub plain: bool,
-    /// What is odd about it, unless it is written as an escape.
+    /// Its suspicious character, if any, unless that is written as an escape.
     pub odd: Option<OddText>,
-    /// It is plain and ends at a `#` that begins no usual comment: `Qwer #1234`.
+    /// The scalar is plain and ends at a `#` that does not look like a comment: `Qwer #1234`.
     pub is_cut: bool,
-    /// It is in double quotes, where a backslash has made a control character: `"CORP\tom"`.
+    /// The scalar is double-quoted, and a backslash has produced a control character: `"CORP\tom"`.
     pub has_escaped_control: bool,
 }
 
@@ -55,7 +54,7 @@ pub struct KeyValue {
     pub key: String,
     pub key_at: Position,
     pub value: YamlNode,
-    /// The value is left empty, and a comment begins in its place: `password: #s3cret`.
+    /// The value is empty, and a comment starts in its place: `password: #s3cret`.
     pub is_comment: bool,
 }
 
@@ -67,7 +66,7 @@ impl Mapping {
 }
 
 impl Scalar {
-    /// Whether this is one of YAML's spellings of nothing (YAML 1.2, section 10.3.2).
+    /// Whether this is one of YAML's spellings of null (YAML 1.2, section 10.3.2).
     pub fn is_null(&self) -> bool {
         self.plain && matches!(self.text.as_str(), "" | "~" | "null" | "Null" | "NULL")
     }
@@ -90,9 +89,9 @@ impl YamlNode {
         }
     }
 
-    /// Where the value of an address stands; for what is not there, the nearest value around it.
+    /// Returns the position of a path's value or, if that is missing, of the nearest enclosing value.
     ///
-    /// A mapping or list stands where its key is: that is where people look for it.
+    /// A mapping or list has the position of its key, because that is where users look for it.
     pub fn locate(&self, path: &YamlPath) -> Position {
         let (mut node, mut at) = (self, self.at);
         for segment in &path.0 {
@@ -112,7 +111,7 @@ impl YamlNode {
         at
     }
 
-    /// Where the last key of an address stands.
+    /// Returns the position of a path's last key.
     pub fn key_at(&self, path: &YamlPath) -> Option<Position> {
         let (last, around) = path.0.split_last()?;
         let node = around.iter().try_fold(self, Self::step)?;
@@ -122,7 +121,7 @@ impl YamlNode {
         }
     }
 
-    /// The text of the scalar at an address.
+    /// Returns the text of the scalar at a path.
     pub fn text(&self, path: &YamlPath) -> Option<&str> {
         match &path.0.iter().try_fold(self, Self::step)?.content {
             NodeContent::Scalar(scalar) => Some(&scalar.text),
@@ -138,7 +137,7 @@ impl YamlNode {
         }
     }
 
-    /// Whether a value other than null stands at an address.
+    /// Whether a path has a non-null value.
     pub fn has(&self, path: &YamlPath) -> bool {
         path.0.iter().try_fold(self, Self::step).is_some_and(|node| !node.is_null())
     }

@@ -1,4 +1,4 @@
-//! From text to trees, within limits: what a file may hold is bounded before it is built.
+//! Parses text into trees, enforcing size limits before a tree is built.
 
 use std::collections::{HashMap, HashSet};
 
@@ -9,12 +9,12 @@ use super::signs::{OddText, odd};
 
 /// The largest file that is read, in bytes.
 pub const MAX_BYTES: usize = 4 << 20;
-/// The most values of a file, those that aliases repeat included.
+/// Maximum number of values in a file, including those that aliases repeat.
 const MAX_NODES: usize = 100_000;
-/// The deepest nesting of a file.
+/// Maximum nesting depth.
 const MAX_DEPTH: usize = 64;
 
-/// Something that is wrong with the YAML itself.
+/// An error in the YAML syntax itself.
 pub struct YamlFault {
     pub at: Position,
     pub message: String,
@@ -31,19 +31,19 @@ impl YamlFault {
         self
     }
 
-    /// The hint for a text whose first sign means something to YAML.
+    /// Adds the hint for a text that starts with a YAML indicator character.
     fn unquoted(self, sign: char) -> Self {
         self.hint(format!("text that begins with {sign} needs quotes around it"))
     }
 }
 
-/// The trees of a file's documents, and the faults that did not keep them from being read.
+/// The trees of a file's documents, and any recoverable errors.
 pub struct YamlStream {
     pub documents: Vec<YamlNode>,
     pub faults: Vec<YamlFault>,
 }
 
-/// Checks the syntax of a text alone: a key may be there twice, and a value may have any tag.
+/// Checks only the syntax: duplicate keys and any tags are allowed.
 pub fn check(text: &str) -> Result<(), YamlFault> {
     let lines: Vec<&str> = text.lines().collect();
     for event in Parser::new_from_str_with_options(text, granit_parser::options! {}) {
@@ -52,12 +52,12 @@ pub fn check(text: &str) -> Result<(), YamlFault> {
     Ok(())
 }
 
-/// Reads all documents of a text. The error is a fault after which nothing can be read.
+/// Parses all documents of a text. Fails only on an unrecoverable error.
 pub fn parse(text: &str) -> Result<YamlStream, YamlFault> {
     read(text, false)
 }
 
-/// Reads a YAML text in which the last of two equal keys counts, as for Helm and kubectl.
+/// Parses a YAML text in which the last of two duplicate keys wins, as in Helm and kubectl.
 pub fn parse_leniently(text: &str) -> Result<YamlStream, YamlFault> {
     read(text, true)
 }
@@ -79,17 +79,17 @@ fn read(text: &str, last_counts: bool) -> Result<YamlStream, YamlFault> {
 struct Builder<'t> {
     /// The lines of the file.
     lines: Vec<&'t str>,
-    /// Of two equal keys the last one counts; else it is a fault.
+    /// Whether the last of two duplicate keys wins. Otherwise a duplicate is an error.
     last_counts: bool,
     documents: Vec<YamlNode>,
     faults: Vec<YamlFault>,
     /// The collections that are open, outermost first.
     open: Vec<OpenCollection>,
-    /// Finished nodes that have an anchor, by the parser's number for it.
+    /// Finished nodes that have an anchor, by the parser's anchor ID.
     anchors: HashMap<usize, YamlNode>,
-    /// Where each anchor of the document stands.
+    /// The position of each anchor in the document.
     places: HashMap<usize, Position>,
-    /// The anchors that an alias has named.
+    /// The anchors that an alias has referenced.
     repeated: HashSet<usize>,
     nodes: usize,
 }
@@ -113,7 +113,7 @@ struct OpenMapping {
     key: Option<MappingKey>,
     /// The keys so far, and their lines.
     seen: HashMap<String, usize>,
-    /// What `<<` names.
+    /// The values of `<<` keys.
     merged: Vec<YamlNode>,
 }
 
@@ -121,7 +121,7 @@ enum MappingKey {
     Text(String, Position),
     /// The merge key `<<`.
     Merge,
-    /// Something that cannot be a key; its value is dropped.
+    /// An invalid key. Its value is dropped.
     Faulty,
 }
 
@@ -138,7 +138,7 @@ impl Builder<'_> {
                 let plain = style == ScalarStyle::Plain && !self.is_text(at, tag.as_deref());
                 let odd = odd(&text, plain).filter(|odd| style != ScalarStyle::DoubleQuoted || self.is_typed(at, *odd));
                 let is_cut = style == ScalarStyle::Plain && self.is_cut(&span.end);
-                // A key in PEM has several line breaks, and any secret may end with one.
+                // A PEM key has several line breaks, and any secret may end with one.
                 let inner = text.trim_end_matches('\n');
                 let has_escaped_control = style == ScalarStyle::DoubleQuoted
                     && inner.contains(char::is_control)
@@ -174,8 +174,8 @@ impl Builder<'_> {
         Ok(())
     }
 
-    /// Ends a document. An anchor without a value is the beginning of a text without its quotes: `password: &s3cret` is no password.
-    /// So is one that nothing repeats, in the place of a secret; elsewhere it does no harm.
+    /// Ends a document. An anchor without a value is really an unquoted text: `password: &s3cret` sets no password. So is an unreferenced
+    /// anchor on a secret. Other unreferenced anchors are harmless.
     fn end(&mut self) {
         for (anchor, at) in std::mem::take(&mut self.places) {
             let message = match self.anchors.get(&anchor).is_none_or(YamlNode::is_null) {
@@ -191,7 +191,7 @@ impl Builder<'_> {
         self.repeated.clear();
     }
 
-    /// Whether what begins here is, by its key, the value of a secret.
+    /// Whether the value at this position is a secret, judging by its key.
     fn is_secret(&self, at: Position) -> bool {
         let line = self.lines.get(at.line.saturating_sub(1)).copied().unwrap_or_default();
         let before: String = line.chars().take(at.column.saturating_sub(1)).collect::<String>().to_lowercase();
@@ -199,7 +199,7 @@ impl Builder<'_> {
         ["password", "passphrase", "secret", "token"].iter().any(|word| key.contains(word))
     }
 
-    /// Whether a comment stands in the place of the value of this key, as in `password: #s3cret`.
+    /// Whether a comment takes the place of this key's value, as in `password: #s3cret`.
     fn is_comment(&self, key: &str, at: Position) -> bool {
         let line = self.lines.get(at.line.saturating_sub(1)).copied().unwrap_or_default();
         let behind = line.char_indices().nth(at.column - 1 + key.chars().count()).map(|(start, _)| &line[start..]);
@@ -208,13 +208,13 @@ impl Builder<'_> {
         comment.is_some_and(|comment| comment.starts_with(|first: char| first.is_alphanumeric()))
     }
 
-    /// Whether a sign of a text in double quotes stands there itself, and not as an escape.
+    /// Whether a character in a double-quoted text is written literally, not as an escape.
     fn is_typed(&self, at: Position, odd: OddText) -> bool {
         let (OddText::Quotes(sign) | OddText::Unseen(sign) | OddText::FullWidth(sign)) = odd;
         self.lines.get(at.line.saturating_sub(1)).is_some_and(|line| line.contains(sign))
     }
 
-    /// Whether a value ends where something begins that is hardly a comment: people put a space after `#`.
+    /// Whether a value ends at a `#` that is probably not a comment, because people put a space after a comment's `#`.
     fn is_cut(&self, end: &Marker) -> bool {
         let line = self.lines.get(end.line().saturating_sub(1)).copied().unwrap_or_default();
         let rest = line.char_indices().nth(end.col()).map_or("", |(start, _)| &line[start..]);
@@ -241,12 +241,12 @@ impl Builder<'_> {
         self.finish(YamlNode { at, content }, anchor);
     }
 
-    /// Puts a finished node into the collection around it.
+    /// Adds a finished node to its enclosing collection.
     fn finish(&mut self, node: YamlNode, anchor: usize) {
         if anchor != 0 {
             self.anchors.insert(anchor, node.clone());
         }
-        // Looked at before the collection is changed.
+        // Computed before the collection is modified.
         let is_comment = match self.open.last() {
             Some(OpenCollection {
                 kind: OpenKind::Mapping(OpenMapping { key: Some(MappingKey::Text(key, at)), .. }),
@@ -294,7 +294,7 @@ impl Builder<'_> {
         }
     }
 
-    /// Adds what `<<` brings and the mapping does not have itself (YAML 1.1, the merge key).
+    /// Adds the entries from `<<` that the mapping does not have itself (YAML 1.1, the merge key).
     fn merge(&mut self, open: &mut OpenMapping) {
         let mut sources = Vec::new();
         for node in std::mem::take(&mut open.merged) {
@@ -334,7 +334,7 @@ impl Builder<'_> {
         }
     }
 
-    /// Whether a tag says that a scalar is text whatever it looks like; tags beyond YAML's own are faults.
+    /// Whether a tag forces a scalar to be a string. Tags other than YAML's own are errors.
     fn is_text(&mut self, at: Position, tag: Option<&Tag>) -> bool {
         let Some(tag) = tag else { return false };
         match tag.core_suffix() {
@@ -396,7 +396,7 @@ fn syntax(error: &ScanError, lines: &[&str]) -> YamlFault {
     }
 }
 
-/// Whether a text in brackets ends at its `#`: `{password: Qwer #1234}`.
+/// Whether a text in a flow collection ends at its `#`: `{password: Qwer #1234}`.
 fn is_cut_in_brackets(at: Position, lines: &[&str]) -> bool {
     let line = lines.get(at.line.saturating_sub(1)).copied().unwrap_or_default();
     line.split_once(" #").is_some_and(|(before, comment)| {
@@ -405,7 +405,7 @@ fn is_cut_in_brackets(at: Position, lines: &[&str]) -> bool {
     })
 }
 
-/// The sign of YAML's own with which the value begins that leads to this place of a line.
+/// Returns the YAML indicator character that starts the value at this position, if any.
 fn first_sign(at: Position, lines: &[&str]) -> Option<char> {
     let before: String = lines.get(at.line.saturating_sub(1))?.chars().take(at.column).collect();
     let value = match before.rsplit_once(": ") {

@@ -1,30 +1,30 @@
-//! Addresses of values inside a file: `spec.hosts[1].address`.
+//! Paths of values inside a file: `spec.hosts[1].address`.
 
 use std::fmt;
 
-/// One step from a value into it.
+/// One segment of a path.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Segment {
     Key(String),
     Index(usize),
 }
 
-/// Where in a file a value stands.
+/// The path of a value in a file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct YamlPath(pub Vec<Segment>);
 
 impl YamlPath {
-    /// The path of keys that are written with dots between them, as in `spec.roleGroups`.
+    /// Parses dot-separated keys, as in `spec.roleGroups`.
     pub fn of(dotted: &str) -> Self {
         Self(dotted.split('.').filter(|key| !key.is_empty()).map(|key| Segment::Key(key.to_owned())).collect())
     }
 
-    /// One key further.
+    /// Appends a key.
     pub fn key(&self, key: &str) -> Self {
         self.then(Segment::Key(key.to_owned()))
     }
 
-    /// One list element further, counted from 0.
+    /// Appends a list index, starting at 0.
     pub fn index(&self, index: usize) -> Self {
         self.then(Segment::Index(index))
     }
@@ -35,7 +35,7 @@ impl YamlPath {
         Self(segments)
     }
 
-    /// Whether one of the two paths leads through the other.
+    /// Whether one path is a prefix of the other.
     pub fn touches(&self, other: &Self) -> bool {
         self.0.iter().zip(&other.0).all(|(left, right)| left == right)
     }
@@ -58,7 +58,7 @@ impl fmt::Display for YamlPath {
     }
 }
 
-/// Something wrong at an address; gets its line and column from the file that was read.
+/// A problem at a path. Its line and column are looked up in the parsed file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
     pub path: YamlPath,
@@ -73,13 +73,12 @@ impl Problem {
         Self { path, message: message.into(), hint: None }
     }
 
-    /// With what to do about it.
     pub fn hint(mut self, hint: impl Into<String>) -> Self {
         self.hint = Some(hint.into());
         self
     }
 
-    /// With a hint at the one of `known` that `given` was probably meant to be, where one is near enough.
+    /// Adds a hint with the entry of `known` that is closest to `given`, if one is close enough.
     pub fn did_you_mean<'a>(self, given: &str, known: impl IntoIterator<Item = &'a str>) -> Self {
         match nearest(given, known) {
             Some(near) => self.hint(format!("did you mean \"{near}\"?")),
@@ -88,7 +87,7 @@ impl Problem {
     }
 }
 
-/// The one of `known` that `given` was probably meant to be; none where several are as near.
+/// Returns the entry of `known` that `given` was probably meant to be. `None` on a tie.
 pub(crate) fn nearest<'a>(given: &str, known: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     let given = given.to_lowercase();
     let distance = |known: &str| strsim::damerau_levenshtein(&given, &known.to_lowercase());

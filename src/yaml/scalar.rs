@@ -1,9 +1,9 @@
-//! What a plain scalar means. Kubernetes' own reader follows YAML 1.1 here, and so do the files that people bring:
-//! `yes`, `no`, `on`, `off` are booleans (YAML 1.1, <https://yaml.org/type/bool.html>).
+//! The meaning of plain scalars. Kubernetes' own reader follows YAML 1.1 here, and so do users' files: `yes`, `no`, `on`, `off` are
+//! booleans (YAML 1.1, <https://yaml.org/type/bool.html>).
 
 use serde_json::Value;
 
-/// The boolean that a plain scalar spells.
+/// Parses a plain scalar as a boolean.
 pub fn boolean(text: &str) -> Option<bool> {
     match text {
         "y" | "Y" | "yes" | "Yes" | "YES" | "true" | "True" | "TRUE" | "on" | "On" | "ON" => Some(true),
@@ -12,15 +12,15 @@ pub fn boolean(text: &str) -> Option<bool> {
     }
 }
 
-/// The whole number that a plain scalar spells: decimal, without leading zeros, which would be octal to some readers.
+/// Parses a plain scalar as a decimal integer. Rejects leading zeros, which some readers take as octal.
 pub fn integer(text: &str) -> Option<i128> {
     let digits = text.strip_prefix(['-', '+']).unwrap_or(text);
     let decimal = digits.bytes().all(|byte| byte.is_ascii_digit()) && (digits == "0" || !digits.starts_with('0'));
     if digits.is_empty() || digits.len() > 30 || !decimal { None } else { text.parse().ok() }
 }
 
-/// What a plain scalar means where the schema leaves it open, as in `kubeletConfiguration`: the same as to Kubernetes'
-/// own reader, underscores between digits and octal numbers of YAML 1.1 included.
+/// Parses a plain scalar whose type the schema leaves open, as in `kubeletConfiguration`. Follows Kubernetes' own reader, including YAML
+/// 1.1's underscores between digits and octal numbers.
 pub fn open(text: &str) -> Value {
     if let Some(boolean) = boolean(text) {
         return Value::Bool(boolean);
@@ -36,17 +36,17 @@ pub fn open(text: &str) -> Value {
         }
     }
     match float(&digits) {
-        // A whole number stays one however it is written: programs that want one refuse 1000.0.
+        // A whole number stays an integer however it is written, because tools that expect one reject 1000.0.
         Some(number) if number.fract() == 0.0 && number.abs() < EXACT => (number as i64).into(),
         Some(number) => number.into(),
         None => Value::String(text.to_owned()),
     }
 }
 
-/// Up to here floating point numbers hold whole numbers exactly.
+/// Floating point numbers represent integers exactly up to this value.
 const EXACT: f64 = 9_007_199_254_740_992.0;
 
-/// Hexadecimal, octal and binary numbers, the octal ones of YAML 1.1 included, as in a file mode `0644`.
+/// Parses hexadecimal, octal and binary numbers, including YAML 1.1 octals such as the file mode `0644`.
 fn prefixed(text: &str) -> Option<i128> {
     let (sign, digits) = match text.strip_prefix('-') {
         Some(digits) => (-1, digits),

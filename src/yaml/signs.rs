@@ -1,5 +1,5 @@
-//! Signs that are not what they look like: spaces and quotes of a word CPU, full-width signs of a Chinese keyboard, characters that
-//! nobody sees. They come with text that was copied from a page or a chat.
+//! Look-alike characters: spaces and quotes from a word processor, full-width characters from a Chinese keyboard, and invisible characters.
+//! They come with text copied from a web page or a chat.
 
 use std::ops::RangeInclusive;
 
@@ -7,19 +7,19 @@ use super::node::Position;
 use super::parse::YamlFault;
 use crate::printable;
 
-/// Quotes of texts for people. YAML knows only `"` and `'`.
+/// Typographic quotes. YAML knows only `"` and `'`.
 const QUOTES: &str = "“”„‟‘’‚‛«»＂＇「」";
 
-/// A sign that stands where YAML wants another one.
+/// A look-alike character where YAML expects another one.
 pub struct ForeignSign {
     at: Position,
     sign: char,
-    /// It stands in a key or before it, where it changes what the line means.
+    /// The character is in or before a key, where it changes the line's meaning.
     pub in_key: bool,
 }
 
 impl ForeignSign {
-    /// What is wrong, and what to do.
+    /// Returns the error, with a hint.
     pub fn fault(&self) -> YamlFault {
         let (at, sign) = (self.at, self.sign);
         let (message, hint) = match sign {
@@ -42,7 +42,7 @@ impl ForeignSign {
     }
 }
 
-/// The first such sign of each line, outside of comments and of text in quotes.
+/// Finds the first look-alike character of each line, outside comments and quoted text.
 pub fn foreign(text: &str) -> Vec<ForeignSign> {
     let lines = text.lines().enumerate();
     let found = lines.filter_map(|(index, line)| {
@@ -54,7 +54,7 @@ pub fn foreign(text: &str) -> Vec<ForeignSign> {
     found.collect()
 }
 
-/// The first of these signs that stands in one of these lines.
+/// Returns the first of these characters that is on one of these lines.
 pub fn explaining(all: &[ForeignSign], lines: RangeInclusive<usize>) -> Option<&ForeignSign> {
     all.iter().find(|one| lines.contains(&one.at.line))
 }
@@ -78,7 +78,7 @@ fn in_line(line: &str) -> Option<(usize, char)> {
     None
 }
 
-/// The sign of a Latin keyboard for a full-width one (Unicode, "Halfwidth and Fullwidth Forms"), and for those that Chinese text has.
+/// Returns the ASCII equivalent of a full-width character (Unicode, "Halfwidth and Fullwidth Forms") or of Chinese punctuation.
 fn narrow(sign: char) -> Option<char> {
     match sign {
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(sign) - 0xfee0),
@@ -89,7 +89,7 @@ fn narrow(sign: char) -> Option<char> {
     }
 }
 
-/// Whether it looks like a space, and is none to programs; or takes no room at all.
+/// Whether this is a non-ASCII space, or an invisible character.
 fn is_space(sign: char) -> bool {
     !sign.is_ascii() && (sign.is_whitespace() || !printable::is_plain(sign.encode_utf8(&mut [0; 4])))
 }
@@ -102,18 +102,18 @@ fn name_of_space(sign: char) -> &'static str {
     }
 }
 
-/// What is odd about a text of one line that a program is to take to the letter.
+/// What is suspicious about a single-line text that will be used literally.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OddText {
-    /// It stands in quotes that are part of it.
+    /// The text is enclosed in quotes that are part of the value.
     Quotes(char),
-    /// It has a character that nobody sees.
+    /// The text has an invisible character.
     Unseen(char),
-    /// It has a full-width sign, as where the keyboard was still set to Chinese.
+    /// The text has a full-width character, as typed with a Chinese keyboard layout.
     FullWidth(char),
 }
 
-/// Looks at a text without quotes, or with them where `plain` is false.
+/// Checks a text for suspicious characters. `plain` is false if it was quoted.
 pub fn odd(text: &str, plain: bool) -> Option<OddText> {
     if text.is_ascii() || text.contains('\n') {
         return None;
@@ -122,7 +122,7 @@ pub fn odd(text: &str, plain: bool) -> Option<OddText> {
     if plain && text.chars().nth(1).is_some() && QUOTES.contains(first) && QUOTES.contains(last) {
         return Some(OddText::Quotes(first));
     }
-    // Characters between those of an emoji are in their place.
+    // Invisible characters inside an emoji sequence are legitimate.
     let unseen =
         |sign: &char| !sign.is_ascii() && sign.is_whitespace() || !printable::is_plain(text) && is_space(*sign);
     match text.chars().find(unseen) {

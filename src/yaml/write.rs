@@ -1,7 +1,7 @@
-//! Writes values as YAML that every reader understands alike.
+//! Writes values as YAML that every reader interprets the same way.
 //!
-//! Text is written bare only where no reader could take it for anything else; all other text is quoted as JSON quotes
-//! it. Kubernetes' reader follows YAML 1.1, where a bare `on` is true and `1_000` is a number.
+//! Text is unquoted only if no reader could mistake it for another type; all other text is quoted as in JSON. Kubernetes' reader follows
+//! YAML 1.1, in which a bare `on` is true and `1_000` is a number.
 
 use std::fmt::Write;
 
@@ -30,7 +30,7 @@ pub(super) fn block(value: &Value, indent: usize, out: &mut String) {
                 let _ = write!(out, "{:indent$}-", "");
                 match item {
                     Value::Object(object) if !object.is_empty() => {
-                        // The first key stands beside the dash.
+                        // The first key is on the same line as the dash.
                         let mut lines = String::new();
                         block(item, indent + 2, &mut lines);
                         let _ = write!(out, " {}", lines.trim_start_matches(' '));
@@ -45,7 +45,7 @@ pub(super) fn block(value: &Value, indent: usize, out: &mut String) {
     }
 }
 
-/// A value after its key or dash: on the same line where it is a single one.
+/// Writes a value after its key or dash, on the same line if it is a scalar.
 fn nested(value: &Value, indent: usize, out: &mut String) {
     match value {
         Value::Object(object) if !object.is_empty() => {
@@ -67,7 +67,7 @@ fn nested(value: &Value, indent: usize, out: &mut String) {
     }
 }
 
-/// A short list of single values on one line.
+/// Writes a short list of scalars on one line.
 fn flow(items: &[Value]) -> Option<String> {
     const WIDTH: usize = 80;
     if items.iter().any(|item| item.is_object() || item.is_array()) {
@@ -90,7 +90,7 @@ fn text(text: &str) -> String {
     if is_bare(text) { text.to_owned() } else { quoted(text) }
 }
 
-/// Whether a text can stand without quotes for every reader.
+/// Whether every reader takes this text as a string without quotes.
 fn is_bare(text: &str) -> bool {
     const WORDS: [&str; 13] =
         ["y", "n", "yes", "no", "on", "off", "true", "false", "null", "nan", "inf", "none", "infinity"];
@@ -103,7 +103,7 @@ fn is_bare(text: &str) -> bool {
     (word && ordinary && !WORDS.contains(&text.to_lowercase().as_str())) || dotted
 }
 
-/// A text in double quotes, as JSON has it. What YAML readers do not take raw is escaped, and so is what nobody sees.
+/// Quotes a text as JSON does. Also escapes characters that YAML readers reject, and invisible ones.
 fn quoted(text: &str) -> String {
     let json = Value::String(text.to_owned()).to_string();
     printable::yaml_quoted(&json).replace('\u{a0}', "\\u00a0")

@@ -1,9 +1,9 @@
-//! What a person sees: every byte goes through a terminal's own parser.
+//! Tests what the user sees, by passing every byte through a terminal emulator.
 
 use super::*;
 use crate::language::Language;
 
-/// A terminal with its history, as its user sees it.
+/// A terminal with its scrollback, as its user sees it.
 #[derive(Clone)]
 struct Tty(Arc<Mutex<vt100::Parser>>);
 
@@ -17,7 +17,7 @@ impl Tty {
         Size { columns: columns.into(), rows: rows.into() }
     }
 
-    /// Everything from the first line on, those included that left the screen; a line that was broken is whole.
+    /// Returns all lines, including the scrollback, with wrapped lines joined.
     fn transcript(&self) -> Vec<String> {
         let mut parser = self.0.lock().unwrap();
         let columns = parser.screen().size().1;
@@ -43,7 +43,7 @@ impl Tty {
         lines
     }
 
-    /// Another size: lines are broken again, as tmux and most terminals do.
+    /// Resizes and rewraps the lines, as tmux and most terminals do.
     fn resize(&self, columns: u16, rows: u16) {
         let text: String = self.transcript().iter().map(|line| format!("{line}\r\n")).collect();
         let mut parser = vt100::Parser::new(rows, columns, 1000);
@@ -67,7 +67,7 @@ impl Write for Tty {
     }
 }
 
-/// A terminal with a run on it, whose clock the test turns.
+/// A terminal that shows a run, with a clock that the test controls.
 struct Play {
     tty: Tty,
     terminal: Terminal<Tty>,
@@ -106,7 +106,7 @@ impl Play {
         self.terminal.tick(self.now);
     }
 
-    /// An installation, with something in the middle of it; gives the lines that stay.
+    /// Plays an installation, calling `between` during it. Returns the permanent lines.
     fn install(&mut self, between: impl Fn(&mut Self, usize)) -> Vec<String> {
         let hosts = ["node1", "node2", LONG, "主机-五", "node5"];
         let steps =
@@ -241,10 +241,10 @@ fn bytes_without_a_phase_end_by_themselves() {
     assert_eq!(play.tty.screen().trim(), "");
 }
 
-/// Says which language a test binary speaks: all of its tests share one.
+/// The variable that selects a test binary's language, which all its tests share.
 const SPEAKS: &str = "KK_TEST_LANGUAGE";
 
-/// Events of real runs, each with its milliseconds since the begin; bytes that moved within 100 ms are one event.
+/// Events of real runs, each with its milliseconds since the start. Bytes moved within 100 ms are merged into one event.
 const RUNS: [(&str, &str); 4] = [
     ("export", include_str!("runs/export.jsonl")),
     ("push", include_str!("runs/push.jsonl")),
@@ -259,7 +259,7 @@ struct Recorded {
     event: Event,
 }
 
-/// The screen of a recorded run in its middle. At its end nothing that was live may be left.
+/// Returns the screen in the middle of a recorded run. Asserts that no live line remains at its end.
 fn middle(run: &str, columns: u16, rows: u16) -> String {
     let events: Vec<Recorded> = run.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
     let half = events.last().unwrap().ms / 2;
