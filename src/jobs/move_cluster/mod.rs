@@ -101,7 +101,7 @@ fn installed(site: &Site) -> Result<Inventory, JobError> {
     })
 }
 
-/// Queries every etcd member. If none can reach the others, also reads their data.
+/// Asks every etcd member for the member list. If one cannot list the members, reads the revision of its data instead.
 async fn look(cluster: &Cluster, connected: &Connected) -> Result<BTreeMap<String, moved::SeenMember>, JobError> {
     let script = Script::calling(&moved::look_script(cluster), LOOK);
     let asked = cluster.etcd_hosts().into_iter().filter_map(|host| {
