@@ -139,6 +139,21 @@ mod tests {
     }
 
     #[test]
+    fn the_plan_of_a_first_installation_does_not_depend_on_the_bootstrap_token() {
+        use crate::install::Inputs;
+        use crate::plan::tests::{cluster, nothing, with_found};
+
+        let [first, second] = with_found(&cluster(), nothing, |inputs| {
+            ["aaaaaa.aaaaaaaaaaaaaaaa", "bbbbbb.bbbbbbbbbbbbbbbb"].map(|token| {
+                let plan = crate::plan::create(&Inputs { bootstrap_token: &token.into(), ..*inputs }, true).unwrap();
+                SavedPlan::new("create cluster", "sample", &[&plan], None, &Preview::default())
+            })
+        });
+        assert!(first.stages.iter().any(|stage| stage.name == "token"));
+        assert_eq!(first.differences(&second), Vec::<String>::new());
+    }
+
+    #[test]
     fn what_is_otherwise_is_told() {
         let then = approved("a", "one", "- file /etc/x\n");
         assert_eq!(then.differences(&approved("b", "one", "- file /etc/x\n")), ["stage os would write other content"]);

@@ -16,7 +16,7 @@ use crate::host::here::ThisMachine;
 use crate::host::part::script::RecordPaths;
 use crate::host::ssh::{AskHostKey, HostKeyPolicy, KnownHosts, Routes, Session, SshConfig, SshOptions};
 use crate::host::{Machine, MachineError};
-use crate::plan::{InstallExtent, Plan, Preview, Survey};
+use crate::plan::{InstallExtent, PartFinding, Plan, Preview, Survey};
 use crate::run::{Command, ConcurrencyLimits, Leases, RunError, SiteLock, StopSignal, survey};
 
 /// How hosts are reached.
@@ -208,6 +208,17 @@ impl Connected {
     /// What a plan would change on the hosts as they are now.
     pub async fn would_change(&self, plan: &Plan) -> Result<Preview, JobError> {
         Ok(Preview::new(plan, &self.survey(plan).await?))
+    }
+
+    /// The same without the contents of files, for a plan with new certificates: they differ in every run.
+    pub async fn would_replace(&self, plan: &Plan) -> Result<Preview, JobError> {
+        let mut survey = self.survey(plan).await?;
+        for finding in survey.steps.values_mut().flatten() {
+            if let PartFinding::Differs(change) = finding {
+                *change = None;
+            }
+        }
+        Ok(Preview::new(plan, &survey))
     }
 
     /// Asks the hosts which parts of a plan are already in place. Does not ask a registry.

@@ -2,16 +2,15 @@
 
 use std::time::Duration;
 
-use secrecy::{ExposeSecret, SecretString};
 use serde_json::Value;
 
 use super::{CLEAN, JOINED, KUBECTL, binaries, kubeadm};
 use crate::cluster::Host;
-use crate::host::part::{Directory, Part};
+use crate::host::part::{Content, Directory, Part};
 use crate::host::{Step, Watch};
 use crate::install::certs::Keys;
 use crate::install::shell::patiently;
-use crate::install::{Inputs, InstallError, config};
+use crate::install::{Inputs, InstallError, config, shell};
 
 /// The kubeadm configuration file, on the control plane from which the cluster is managed.
 pub(super) const CONFIG: &str = "/etc/kubernetes/kk/kubeadm.yaml";
@@ -112,17 +111,9 @@ const TOKEN: &str = include_str!("token.sh");
 
 /// Creates a join token that is valid for an hour. Planned only if a host has yet to join.
 pub fn token(inputs: &Inputs) -> Step {
-    let token = inputs.bootstrap_token.expose_secret();
-    let id = token.split('.').next().unwrap_or_default().to_owned();
-    let file = "/etc/kubernetes/kk/token";
-    let parts = vec![
-        private("/etc/kubernetes/kk"),
-        Part::secret_file(file, SecretString::from(token.to_owned())),
-        Part::command(
-            "Create a bootstrap token for one hour",
-            format!("{KUBECTL} -n kube-system get secret bootstrap-token-{id} >/dev/null 2>&1"),
-            format!("kk_kubectl() {{ {KUBECTL} \"$@\"; }}\nkk_id={id} kk_file={file}\n{TOKEN}"),
-        ),
-    ];
-    Step::new("kubernetes/token", "Create the bootstrap token", parts)
+    // Each run has a new token. It stays out of the commands, or a saved plan could never match.
+    let script = |call: &str| format!("{}{TOKEN}{call}", shell::function("kubectl", KUBECTL));
+    let part = Part::command("Create a bootstrap token for one hour", script("kk_exists"), script("kk_create"))
+        .reading(Content::Secret(inputs.bootstrap_token.clone()));
+    Step::new("kubernetes/token", "Create the bootstrap token", vec![part])
 }

@@ -50,7 +50,7 @@ pub async fn run(driver: &Driver, options: &RenewCertsOptions) -> Result<Expiry,
     let plan = |keys| make_plan(&cluster, site, &names, &due, &site.renewed_keys(&cluster, &renew, keys)?);
     let proposal = Proposal::new([], Question::Required(question(&cluster, &found.expiry, &due, &names, before)))
         .later(Later::Previewed)
-        .preview(async { connected.would_change(&plan(NewKeys::Forget)?).await });
+        .preview(async { connected.would_replace(&plan(NewKeys::Forget)?).await });
     driver.approve(&connected, proposal).await?.later(&plan(NewKeys::Keep)?)?.execute(&connected).await?;
     let after = look_at(&cluster, &connected, options).await.expiry;
     refuse_leftovers(&after, &names)?;

@@ -54,7 +54,7 @@ pub async fn run(driver: &Driver, options: &RotateCaOptions) -> Result<Option<Ex
     }
     let changes = async {
         let keys = site.rotated_keys(&cluster, &rotation, NewKeys::Forget)?;
-        connected.would_change(&work.plan(&rotation, &keys, &seen)?).await
+        connected.would_replace(&work.plan(&rotation, &keys, &seen)?).await
     };
     let question = Question::Required(question(&cluster, &rotation, under_way.is_some(), options.leave_workloads));
     let approval =

@@ -56,9 +56,10 @@ pub async fn run(driver: &Driver, cluster_file: &Path) -> Result<(ClusterSummary
     let first_at =
         |time: &str| first_plan(&cluster, &inventory, &connected, found.clone(), way.as_ref(), driver.new_keys(), time);
     let (first, draft) = (first_at(&stamp(OffsetDateTime::now_utc()))?, first_at("TIME")?);
-    // The second plan needs the API server, so it can only be shown and approved after the first plan has brought that up.
-    let answers =
-        way.is_none() && driver.is_reviewed() && live::look(&cluster, &connected, Duration::ZERO).await.is_some();
+    // The second plan depends on the result of the first, so it can be shown only once the first has nothing left to do.
+    let answers = driver.is_reviewed()
+        && connected.survey(&draft).await?.count().1 == 0
+        && live::look(&cluster, &connected, Duration::ZERO).await.is_some();
     let planned = if answers { Some(second_plan(&mut cluster.clone(), &inventory, &connected).await?) } else { None };
     let plans = [&first].into_iter().chain(planned.iter().map(|(second, _)| second));
     let shown = draft.clone();

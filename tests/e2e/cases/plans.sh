@@ -50,6 +50,7 @@ registry() {
 
 certificates() {
     approved asks certs renew --only registry --all
+    approved asks certs rotate-ca --only registry-ca
     kk plans-certs certs check-expiration "${reach[@]}"
 }
 
