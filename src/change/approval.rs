@@ -136,23 +136,32 @@ impl Driver {
             }
             Intent::RunSaved(file) => file.require_same(&proposal.show(connected).await?.plan)?,
         }
-        let with_summary = |question: &str| format!("{}{question}", proposal.summary.1);
-        let agreed = match (&proposal.question, self.answers) {
-            (Question::None, _) | (_, Answers::Yes) | (Question::AtTerminal(_), Answers::Nobody(_)) => true,
-            (Question::Required(question) | Question::AtTerminal(question), Answers::Person(ask)) => {
-                ask(&with_summary(question))
-            }
-            (Question::Required(question), Answers::Nobody(print)) => {
-                print(&with_summary(question));
-                false
-            }
-        };
-        if !agreed {
-            return Err(JobError::new(Kind::Declined, say!("nothing was changed")).into());
-        }
+        self.ask(&proposal.question, &proposal.summary.1)?;
         self.progress.borrow_mut().started = false;
         let invocation = connected.command.about(proposal.subject);
         Ok(Approval { driver: self, invocation, plans: proposal.plans.into(), later: proposal.later })
+    }
+
+    /// Asks before any host is contacted, for a question that the cluster file alone decides. Returns what is left to ask.
+    pub fn ask_first(&self, question: Question) -> Result<Question, JobError> {
+        if !self.may_change() {
+            return Ok(question);
+        }
+        self.ask(&question, "").map(|()| Question::None)
+    }
+
+    fn ask(&self, question: &Question, summary: &str) -> Result<(), JobError> {
+        let agreed = match (question, self.answers) {
+            (Question::None, _) | (_, Answers::Yes) | (Question::AtTerminal(_), Answers::Nobody(_)) => true,
+            (Question::Required(question) | Question::AtTerminal(question), Answers::Person(ask)) => {
+                ask(&format!("{summary}{question}"))
+            }
+            (Question::Required(question), Answers::Nobody(print)) => {
+                print(&format!("{summary}{question}"));
+                false
+            }
+        };
+        if agreed { Ok(()) } else { Err(JobError::new(Kind::Declined, say!("nothing was changed"))) }
     }
 
     /// Approves and executes a plan that needs no supplies.

@@ -14,11 +14,12 @@ use crate::{files, plan, say};
 /// lost.
 pub async fn run(driver: &Driver, cluster_file: &Path, all: bool, site_lost: bool) -> Result<(), Halt> {
     let cluster = files::cluster(cluster_file)?;
+    let question = driver.ask_first(question(&cluster, all))?;
     let allowed = if site_lost { AllowedHosts::OfLostSite } else { AllowedHosts::Own };
     let locked = driver.lock(Command::DeleteCluster, &cluster, Site::open(&cluster)?)?;
     let connected = locked.connect(&cluster, Reach::All, allowed).await?;
     let plan = plan::remove(&cluster, all);
-    driver.run(&connected, Proposal::new([&plan], question(&cluster, all))).await?;
+    driver.run(&connected, Proposal::new([&plan], question)).await?;
     leaving::tell_remains(&cluster, &Vec::from_iter(&cluster.spec.hosts), all, &connected.hosts, &driver.events).await;
     connected.site.forget_kubeconfig()?;
     Ok(connected.site.abandon_rotation()?)

@@ -22,10 +22,11 @@ pub async fn run(driver: &Driver, cluster_file: &Path, with_data: bool) -> Resul
         )
         .into());
     }
+    let question = driver.ask_first(question(&cluster, with_data))?;
     let connected =
         driver.connect(Command::DeleteRegistry, &cluster, Site::open(&cluster)?, Reach::Only(hosts.clone())).await?;
     let plan = plan::remove_registry(&cluster, with_data);
-    driver.run(&connected, Proposal::new([&plan], question(&cluster, with_data))).await?;
+    driver.run(&connected, Proposal::new([&plan], question)).await?;
     if with_data {
         leaving::tell_remains(&cluster, &hosts, true, &connected.hosts, &driver.events).await;
     }
