@@ -83,7 +83,7 @@
 "kubekey: on the hosts of role etcd; kubeadm: on the control planes; external: an existing etcd.": kubekey：在角色为 etcd 的主机上；kubeadm：在控制平面上；external：使用已有的 etcd。
 "kk, as a systemd service on the hosts of role etcd.": 由 kk 作为 systemd 服务，运行在角色为 etcd 的主机上。
 "The same, on the control planes and nowhere else.": 同上，但只运行在控制平面上。
-"Somebody else.": 由其他人运行。
+"An etcd cluster that kk does not manage.": 不由 kk 管理的 etcd 集群。
 "Where etcd is, with type external.": type 为 external 时，etcd 的位置。
 "Client URLs: https://192.0.2.21:2379.": 客户端 URL，例如 https://192.0.2.21:2379。
 "CA certificate of the members, on this machine.": etcd 成员的 CA 证书，本机上的文件。
@@ -206,7 +206,7 @@
 "For email: required, or none for a server without TLS.": 用于 email：required；服务器不支持 TLS 时写 none。
 "For email: CA certificate in PEM format, if a private CA signed the certificate of the server.": 用于 email：服务器证书由私有 CA 签发时，写这个 CA 证书的 PEM 内容。
 "Only alerts of these severities. Default: critical and warning.": 只接收这些级别的告警。默认为 critical 和 warning。
-"Fires always: who hears nothing of it knows that monitoring is down.": 一直触发：收不到它，就说明监控已经停止工作。
+"Always fires. If it stops, monitoring is down.": 一直触发：收不到它，就说明监控已经停止工作。
 "Only alerts with these labels, as Alertmanager writes matchers: alertname=~\"Etcd.*\", node=\"node5\".": 只接收带有这些标签的告警，写法与 Alertmanager 的 matcher 相同：alertname=~"Etcd.*"、node="node5"。
 "en or zh.": en 或 zh。
 "Alerts that no receiver gets. They stay on the web pages.": 不发送给任何人的告警。它们仍显示在网页上。

@@ -9,6 +9,10 @@
 # `cargo test --lib messages::` prints the entries that are missing, ready to be pasted here.
 
 messages:
+  # change/approval
+  "kk {} tried to run a plan that was not approved": "kk {} 试图执行未经批准的计划"
+  # jobs/registry/backup
+  "The backup is in {place}.": "备份位于 {place}。"
   # cli/examples
   "more in the manual: {}": "详见手册：{}"
   # cli/docs
@@ -145,7 +149,6 @@ messages:
   "its certificate is valid until {end}: renew it with kk app set {name}": "证书有效期至 {end}：请用 kk app set {name} 续期"
   "the certificate {} cannot be used; nothing was changed": "证书 {} 不可用；没有做任何改动"
   # jobs/app/deploy
-  "{name} {version}, approved by {key}": "{name} {version}，由 {key} 批准"
   # jobs/app/deployment
   "{name} {} cannot be deployed": "无法部署 {name} {}"
   # jobs/app/logs
@@ -293,7 +296,7 @@ messages:
   "must be true or false": 必须是 true 或 false
   "put it into a separate file, and write {name}: {{file: FILE}} here": "请把它写进单独的文件，这里写 {name}: {{file: 文件}}"
   "{name} is neither a secret nor a file: write the value itself": "{name} 既不保密也不是文件：请直接写配置值"
-  "a second document of kind {kind:?}; a file holds one Application": 有第二个 kind 为 {kind} 的 YAML 文档；一个文件只能有一个 Application
+  "a second document of kind {kind:?}; a file contains one Application": 有第二个 kind 为 {kind} 的 YAML 文档；一个文件只能有一个 Application
   "a release of the application has the name \"stores\" already": 应用已有名为 "stores" 的 release
   "a service with a schedule cannot have a volume of its own": 定时运行的服务不能有自己的卷
   "a store has the name {name:?} too": stores 里也有名为 {name} 的一项
@@ -348,7 +351,7 @@ messages:
   "{} does not allow running binaries": "{} 不允许运行程序"
   "copy the kubeconfig into a directory of another disk": 请把 kubeconfig 复制到另一个磁盘的目录里
   "Without --key, kk accepts unsigned bundles for {}, and refused them before.": 没有 --key，kk 会接受 {} 的未签名制品包，而之前会拒绝。
-  "{name} is a store, and each of its pods would have a volume with other data": "{name} 是保存数据的服务，多个 Pod 的卷里会是不同的数据"
+  "{name} is a store, so each of its pods would have its own, different data": "{name} 是保存数据的服务，多个 Pod 的卷里会是不同的数据"
   "{name} has {now}, and its base is release {then}: sites that have the base would refuse it": "{name} 的交付编号是 {now}，而基础包是 {then}：已有基础包的现场会拒绝它"
   "no release number": 没有交付编号
   "release {now}": "{now}"
@@ -426,7 +429,6 @@ messages:
   "the Secret {} no longer exists": Secret {} 已不存在
   "the ledger has no such backup": 台账中没有这份备份
   "{name} cannot be backed up": 无法备份 {name}
-  "a backup outside the cluster is not deleted by a saved plan": 不能通过保存的计划删除集群之外的备份
   "kk app backups {name} lists the backups": 用 kk app backups {name} 查看所有备份
   "the backup {id} cannot be deleted": 无法删除备份 {id}
   "the backup {location} cannot be deleted": 无法删除备份 {location}
@@ -570,7 +572,7 @@ messages:
   "the volume {shown} is a block device": 卷 {shown} 是块设备
   "the volume {shown} is not bound": 卷 {shown} 尚未绑定
   "{} of {workload} is a directory of the host": "{workload} 的 {} 是主机上的目录"
-  "not deleted within {} s: {}": "{} 秒内没有删除完成：{}"
+  "not deleted within {} s: {names}": "{} 秒内没有删除完成：{names}"
   "not ready within {} s: {}": "{} 秒内没有就绪：{}"
   "these have not stopped within {} s, and may still write": 以下对象没有在 {} 秒内结束，可能仍在写入
   "{} of {} has not answered within {} s": "{1} 的 {0} 在 {2} 秒内没有响应"
@@ -951,7 +953,7 @@ messages:
   "{version:?} is not a version of Kubernetes": "{version} 不是 Kubernetes 版本"
   "{} exists already": "{} 已存在"
   "unknown {what} {name:?}": kk 不支持{what} {name}
-  "known are {}": 可选的有 {}
+  "supported: {}": 可选的有 {}
   "load balancer": 负载均衡
   "network plugin": 网络插件
   "network plugin {name}": 网络插件 {name}
@@ -966,7 +968,7 @@ messages:
   "{text:?} is not an operating system that kk knows: add it to operatingSystems.": kk 无法识别操作系统 {text}：请自行写入 operatingSystems。
   "{} has no nodes": "{} 没有节点"
   "cannot read the built-in catalog": 无法读取内置的组件目录
-  "known are amd64 and arm64": 可选的有 amd64 和 arm64
+  "supported: amd64 and arm64": 可选的有 amd64 和 arm64
   "{arch:?} is not an architecture that kk supports": kk 不支持架构 {arch}
   "Not in the cluster yet: {new}": 尚未加入集群：{new}
   "cluster {name} does not exist yet, so no nodes can be added; no host was changed": 集群 {name} 还不存在，无法添加节点；没有改动任何主机
@@ -980,7 +982,6 @@ messages:
   "{refusal}; nothing was changed": "{refusal}；没有做任何改动"
   "The API does not answer, so kubeadm's configuration keeps the host until the next kk apply.": API 没有响应，因此在下次执行 kk apply 之前，kubeadm 的配置中仍有这台主机。
   "if {} is lost permanently, remove it from the cluster with --gone": 如果 {} 已经永久损坏，请加 --gone 把它从集群移除
-  "the registry's host cannot be reached": 无法连接镜像仓库所在的主机
   "{} has no host with the role registry": "{} 中没有 registry 角色的主机"
   "{host}: {real} is kept, because it has files that are not kk's: {names}": "{host}: {real} 中还有不属于 kk 的文件，因此保留：{names}"
   "{path} of the bundle cannot be read": 无法读取制品包里的 {path}
@@ -1088,7 +1089,6 @@ messages:
   "Continuing the restore that was started at {}.": 继续 {} 开始的恢复。
   "cannot record the restore": 无法记录这次恢复
   "cannot remove {}": 无法删除 {}
-  "etcd is restored, and the cluster is ready.\nThe old data is on the members' hosts as {data}.before-restore-{0}, or as before-restore-{0} in {data} where that is a mount point. Remove it when you no longer need it.": "etcd 已恢复，集群已就绪。\n旧数据保留在成员所在主机的 {data}.before-restore-{0}；如果 {data} 是挂载点，则在其中的 before-restore-{0}。不再需要时请删除。"
   "the check of the snapshot was cut off": 快照的检查中断
   "{} is of cluster {other}, and not of {}": "{} 属于集群 {other}，不属于 {}"
   "{} sets a separate wal-dir for etcd, which kk etcd restore does not support": "{} 为 etcd 单独设置了 wal-dir，kk etcd restore 不支持"
@@ -1118,7 +1118,6 @@ messages:
   "no token is given": 没有提供 token
   "check the firewalls between this machine and the registry's port, then run the same command again": 请检查本机与镜像仓库端口之间的防火墙，然后重新执行同一条命令
   "the registry {} runs, but cannot be used from this machine": 镜像仓库 {} 正在运行，但本机无法使用它
-  "{hosts} hosts": "{hosts} 台主机"
   "name the host that is to be the registry in spec.roleGroups.registry": 在 spec.roleGroups.registry 中指定安装镜像仓库的主机
   "{} has no host with the role registry; no host was touched": "{} 中没有 registry 角色的主机；没有连接任何主机"
   "instead of {}: {}": "{} 的替代办法：{}"
@@ -1259,9 +1258,8 @@ messages:
   "back up this registry with its own tools": 请用这个镜像仓库自己的工具备份
   "hosts with the registry: {}": 安装了镜像仓库的主机：{}
   "kk backs up only registries that it installed": kk 只备份由它安装的镜像仓库
-  "{folder} is not an absolute path on {}": "{folder} 不是 {} 上的绝对路径"
+  "{directory} is not an absolute path on {}": "{directory} 不是 {} 上的绝对路径"
   "{name} has no registry": "{name} 上没有镜像仓库"
-  "{} cannot be reached": 无法连接 {}
   "kk registry repair -f {} -a BUNDLE pushes what is missing": kk registry repair -f {} -a BUNDLE 会补传缺少的内容
   "{} of {} images are incomplete in {}": "{2} 中 {1} 个镜像有 {0} 个不完整"
   "cannot check the images of the registry": 无法检查镜像仓库中的镜像
@@ -1307,7 +1305,7 @@ messages:
   "not compared: nothing is recorded yet; kk create cluster records what it installs": 未比较：还没有记录；kk create cluster 会记录它安装的内容
   "the cluster file has settings that are not installed: {error}": 集群配置文件中有尚未生效的设置：{error}
   "cannot listen for Ctrl-C": 无法监听 Ctrl-C
-  "this run has no bundle to take {path} from": 这次执行没有可以提供 {path} 的制品包
+  "this run has no bundle to take {path} from": 本次执行未指定制品包，无法获取 {path}
   "spec.etcd.external.{field} {file} cannot be read": 无法读取 spec.etcd.external.{field} 指定的 {file}
   "Waiting for commands of an earlier run on {}.": 正在等待 {} 上次执行的命令结束。
   "if a check does not apply to this site, spec.preflight.ignore: [NAME] turns it into a warning": "如果某项检查不适用于这个现场，可以用 spec.preflight.ignore: [名称] 把它降为警告"
@@ -1624,13 +1622,13 @@ messages:
   "the API servers are more than one minor apart, {lowest} on {host} and {highest} elsewhere": 各 API server 相差超过一个次版本：{host} 上是 {lowest}，其他主机上是 {highest}
   "the bundle does not contain Kubernetes 1.{minor}, which is needed between {from} and {target}": 制品包里没有 Kubernetes 1.{minor}，从 {from} 升级到 {target} 需要它
   "the bundle does not contain Kubernetes {version}": 制品包里没有 Kubernetes {version}
-  "upgrade the older ones by hand to the next minor first": 请先手工把较旧的升级到下一个次版本
+  "first upgrade the older ones manually to the next minor version": 请先手工把较旧的升级到下一个次版本
   "use a bundle with this release, or set spec.kubernetes.version to the release of the bundle": 请使用包含该版本的制品包，或把 spec.kubernetes.version 设为制品包里的版本
   "{host} runs kubelet {version}, which is too old for an API server of {hop}": "{host} 的 kubelet 是 {version}，对 {hop} 的 API server 来说太旧"
   "{host} runs {version}, which is newer than {target}: Kubernetes cannot be downgraded": "{host} 运行的是 {version}，比 {target} 更新：Kubernetes 不能降级"
   # cluster
-  "a second document of kind {kind:?}; a cluster file holds one Cluster": 第二个 YAML 文档的 kind 是 {kind}；一份集群配置文件只能有一个 Cluster
-  "a second document without a kind; a cluster file holds one Cluster": 第二个 YAML 文档没有 kind；一份集群配置文件只能有一个 Cluster
+  "a second document of kind {kind:?}; a cluster file contains one Cluster": 第二个 YAML 文档的 kind 是 {kind}；一份集群配置文件只能有一个 Cluster
+  "a second document without a kind; a cluster file contains one Cluster": 第二个 YAML 文档没有 kind；一份集群配置文件只能有一个 Cluster
   "this file is for KubeKey 4: kk create config writes a cluster file, which names the hosts too": 这是 KubeKey 4 的配置：kk create config 可以生成集群配置文件，其中也包含主机
   "the kubelet": kubelet
   "the network plugins": 网络插件
@@ -1737,7 +1735,7 @@ messages:
   "{:?} cannot be the name of a host": "{} 不能作为主机名称"
   "{address} must be an address or a host name, not {:?}": "{address} 必须是 IP 地址或主机名，不能是 {}"
   "{key:?} cannot be the name of a label": "{key} 不能作为标签的名称"
-  "{path} cannot be {arch:?}: known are {}": "{path} 不能是 {arch}：可选的有 {}"
+  "{path} cannot be {arch:?}: supported: {}": "{path} 不能是 {arch}：可选的有 {}"
   "{path} has no address": "{path} 没有地址"
   "{path}.timeout must be at least 1 second": "{path}.timeout 至少为 1 秒"
   "{path}.user is empty": "{path}.user 为空"
@@ -1758,7 +1756,7 @@ messages:
   "this file is for KubeKey 1: write v1alpha2, and remove the unknown keys": 这是 KubeKey 1 的配置：请写成 v1alpha2，并删除无法识别的字段
   "write {bare}=…": 请写成 {bare}=…
   "{name:?} cannot be a name": "{name} 不能作为名称"
-  "{path} cannot be {given:?}: known are {}": "{path} 不能是 {given}：可选的有 {}"
+  "{path} cannot be {given:?}: supported: {}": "{path} 不能是 {given}：可选的有 {}"
   "{path} must be a path that begins with \"/\" and has no \"..\" in it": "{path} 必须是以 \"/\" 开头、不含 \"..\" 的路径"
   "{path} must be between 1 and 65535": "{path} 必须在 1 到 65535 之间"
   "{path} must look like flag=value": "{path} 的写法必须是“参数=值”"
@@ -1838,7 +1836,7 @@ messages:
   "{namespace:?} cannot be the name of a namespace": "{namespace} 不能作为 namespace 的名称"
   "{path} is not a pair": "{path} 不是键值对"
   # manifest
-  "a second document of kind {kind:?}; a manifest file holds one Manifest": 第二个 YAML 文档的 kind 是 {kind}；一份清单只能有一个 Manifest
+  "a second document of kind {kind:?}; a manifest file contains one Manifest": 第二个 YAML 文档的 kind 是 {kind}；一份清单只能有一个 Manifest
   "image {reference} names blob {digest}, which the lock does not list": 镜像 {reference} 引用了 blob {digest}，但锁文件中没有
   "it has format {found}, but this kk supports format {FORMAT}: it was written by a later kk": 格式是 {found}，而当前 kk 支持格式 {FORMAT}：它由更新的 kk 写入
   "it is not a lock file": 不是锁文件
@@ -2212,7 +2210,7 @@ messages:
   "Check the password; many hosts refuse root's password over SSH (PermitRootLogin), so log in as another user who may use sudo, or with a key.": 请检查密码；很多主机不允许 root 用密码登录 SSH（PermitRootLogin），请改用可以执行 sudo 的其他用户，或使用密钥。
   "Check the user and the password of the host in the cluster file.": 请检查集群配置文件中该主机的用户名和密码。
   "Nothing could be tried": 没有可以尝试的登录方式
-  "Set `password`, or a key that the host knows, for the host in the cluster file.": 请在集群配置文件中为该主机设置 `password` 或它认可的密钥。
+  "Set `password` or an authorized key for the host in the cluster file.": 请在集群配置文件中为该主机设置 `password` 或它认可的密钥。
   "Slow logins are often caused by DNS or LDAP lookups of sshd or PAM; increase `timeout` of the host in the cluster file.": 登录慢通常是因为 sshd 或 PAM 在查询 DNS 或 LDAP；请在集群配置文件中增大该主机的 `timeout`。
   "The host accepts none of the methods that kk supports: publickey, password, keyboard-interactive.": 主机不接受 kk 支持的任何登录方式：publickey、password、keyboard-interactive。
   "The host accepts only keys: set `privateKeyPath` to one whose public half is in its authorized_keys, or run an SSH agent that holds it.": 主机只接受密钥登录：请把 `privateKeyPath` 设为公钥已写入其 authorized_keys 的私钥，或使用包含该私钥的 SSH agent。
@@ -2279,7 +2277,7 @@ messages:
   "cannot trust registry {host}: {problem}": 无法信任镜像仓库 {host}：{problem}
   "it does not answer in TLS; it may speak plain HTTP only": 它没有用 TLS 响应；可能只支持 HTTP
   "its certificate is made for another name": 它的证书属于另一个名称
-  "its certificate is not signed by a CA that is known here": 它的证书不是由已知的 CA 签发的
+  "its certificate is not signed by a trusted CA": 它的证书不是由已知的 CA 签发的
   "its certificate is not valid at this time; check the clocks on both sides too": 它的证书目前不在有效期内；请同时检查两边的时钟
   "requires credentials": 需要登录
   "no platform": 没有任何平台
@@ -2642,7 +2640,7 @@ messages:
   "the kernel cannot restrict a program's access to the network": 内核无法限制程序访问网络
   "cannot switch to the user nobody": 当前程序无法切换为 nobody 用户
   "the chart is larger than {} MiB": chart 大于 {} MiB
-  "{} is neither a file nor a directory; a chart holds nothing else": "{} 既不是文件也不是目录；chart 中只能有文件和目录"
+  "{} is neither a file nor a directory; a chart can contain only these": "{} 既不是文件也不是目录；chart 中只能有文件和目录"
   "{} is nested too deeply": "{} 嵌套过深"
   "helm cannot be run": 无法运行 helm
   "helm cannot be unpacked": 无法解压 helm
@@ -2692,7 +2690,7 @@ messages:
   "a socket": socket
   "belongs to the user with the number {0}": 属于编号为 {0} 的用户
   "can be written by every user": 任何用户都可以写入
-  "has {0} names (hard links)": 有 {0} 个名称（硬链接）
+  "has {0} names (hard links)": 有 {0} 个硬链接
   "is {0} and not a directory": 是{0}，不是目录
   "is {0} and not a plain file": 是{0}，不是普通文件
   "{} {trouble}; kk does not write to it: remove it, or choose another path": "{} {trouble}；kk 不会写入它：请删除它，或指定其他位置"
@@ -2773,7 +2771,7 @@ messages:
   "kk has no command {command}: {answer}": kk 没有命令 {command}：{answer}
   "kk has no flag {flag}: {instead}": kk 没有参数 {flag}：{instead}
   "kk keeps the state of a cluster beside the cluster file": kk 把集群的状态保存在集群配置文件旁边
-  "kk looks at what is on the hosts": kk 会查看主机上实际有什么
+  "kk checks the state of the hosts": kk 会查看主机上实际有什么
   "kk pushes straight from the bundle": kk 直接从制品包推送
   "kk pushes straight from the bundle. Name it with -a": kk 直接从制品包推送。请用 -a 指定制品包
   "kk support-bundle packs logs, states and configurations, without secrets": kk support-bundle 会打包日志、状态和配置，不含敏感信息
@@ -2829,7 +2827,7 @@ messages:
   "the first line of standard input is not a token: 32 hex digits": 标准输入的第一行不是 token：应为 32 位十六进制数
   # preset
   "the addon {name} cannot be read: {reason}": 无法读取 addon {name}：{reason}
-  "there is no addon {name:?}; known are {known}": 没有 addon {name}；可选的有 {known}
+  "there is no addon {name:?}; available: {known}": 没有 addon {name}；可选的有 {known}
   # printable
   "{}… ({} characters)": "{}…（共 {} 个字符）"
   # quantity
@@ -2879,7 +2877,7 @@ messages:
   "its media type {media_type} is not that of a layer that is read": 不支持它的 media type {media_type}
   "it is not a database of packages: {what}": 不是软件包数据库：{what}
   "it lists more than {MOST_PACKAGES} packages": 其中的软件包超过 {MOST_PACKAGES} 个
-  "a row of its table Packages holds no header": Packages 表中有一行没有软件包头
+  "a row of its table Packages has no header": Packages 表中有一行没有软件包头
   "it has no table Packages": 其中没有 Packages 表
   "a page of its table is of another kind": 表中有一页属于其他类型
   "a page points outside itself": 有一页指向自身之外
@@ -2890,7 +2888,7 @@ messages:
   "a value is of a kind that does not exist": 有一个值的类型不存在
   "it is not a file of SQLite": 不是 SQLite 文件
   "its pages have an impossible size": 它的页大小无效
-  "its pages form a cycle, or are outside the file": 它的页形成循环，或位于文件之外
+  "the database is corrupt: its pages form a cycle or are outside the file": 它的页形成循环，或位于文件之外
 
 # Whole sentences that the code puts together from pieces, or that the search for messages does not find.
   # monitoring, images of charts, the page of an SBOM
@@ -2950,7 +2948,6 @@ messages:
   # src/jobs/create/manifest/closure.rs
   "container runtime": 容器运行时
   # src/jobs/cri.rs
-  "Every chosen node runs its pods in containerd.": 所选节点的 Pod 都已在 containerd 中运行。
   "kk status shows what is down": kk status 会显示哪些部分没有运行
   "set spec.kubernetes.containerManager to containerd, then run it again": 请把 spec.kubernetes.containerManager 设为 containerd，再重新执行
   "the API does not answer, so no node can be drained; no host was changed": API 没有响应，无法排空节点；没有改动任何主机
@@ -3005,6 +3002,7 @@ composed:
   "hint: {hint}": "建议: {hint}"
   "because: {cause}": "原因: {cause}"
   "and {count} more": 还有 {count} 项
+  "{about}, approved by {key}": "{about}，由 {key} 批准"
   # A step that failed (run/error.rs). The second group is what the line of progress says after the step's title.
   "{host}: \"{title}\" failed at \"{part}\" (exit status {status}): {reason}": "{host}: 步骤“{title}”在“{part}”失败（退出码 {status}）：{reason}"
   "{host}: \"{title}\" failed at \"{part}\" (exit status {status})": "{host}: 步骤“{title}”在“{part}”失败（退出码 {status}）"
@@ -3499,7 +3497,7 @@ words:
   "what": 对象
   "there": 已有
   "for": 用于
-  "maybe needed": 可能需要
+  "may be needed": 可能需要
   "by": 来源
   "not needed": 不需要
   "own bytes": 独占空间
@@ -3897,7 +3895,7 @@ texts:
   "{receipt}: the journals have all that it saw": "{receipt}: 执行记录包含出具回执时的全部内容"
   "{receipt}: the journals were changed since, or it is of another site": "{receipt}: 出具回执后执行记录被修改，或回执来自其他现场"
   "{receipt}: it is of an earlier kk, and says nothing of the journals": "{receipt}: 由旧版 kk 出具，没有执行记录的信息"
-  "runs {first} to {last}: an earlier kk wrote no digests, so nobody can tell whether they were changed": "第 {first} 至 {last} 次执行：旧版 kk 没有写入摘要，无法判断是否被修改"
+  "runs {first} to {last}: an earlier kk wrote no digests, so changes to them cannot be detected": "第 {first} 至 {last} 次执行：旧版 kk 没有写入摘要，无法判断是否被修改"
   "runs verified as unmodified: {checked}": "未被修改的执行记录：{checked} 次"
   "last line  {head}": "末行摘要  {head}"
   " after {took}": "，用时 {took}"

@@ -18,7 +18,7 @@ fn checked(
     source: &ParsedFile,
     validate: fn(&ApplicationFile) -> Vec<Problem>,
 ) -> Result<ApplicationFile, Diagnostics> {
-    let others = |kind: &str| Some(format!("a second document of kind {kind:?}; a file holds one Application"));
+    let others = |kind: &str| Some(format!("a second document of kind {kind:?}; a file contains one Application"));
     let mut file: ApplicationFile = source.check("Application", validate, others)?;
     if file.spec.arches.is_empty() {
         file.spec.arches.push("amd64".into());

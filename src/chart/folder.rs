@@ -20,7 +20,7 @@ const DEEPEST: usize = 32;
 pub enum FolderError {
     #[error("{} cannot be read", .path.display())]
     Read { path: PathBuf, source: io::Error },
-    #[error("{} is neither a file nor a directory; a chart holds nothing else", .path.display())]
+    #[error("{} is neither a file nor a directory; a chart can contain only these", .path.display())]
     Kind { path: PathBuf },
     #[error("{} is nested too deeply", .path.display())]
     Deep { path: PathBuf },

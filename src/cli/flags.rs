@@ -25,7 +25,7 @@ pub enum OutputFormat {
     Json,
 }
 
-/// Where the bundle lies.
+/// The path of the bundle.
 #[derive(clap::Args, Clone, Debug)]
 pub struct ArtifactFlag {
     /// Bundle from kk artifact export; for a split bundle, any of its parts or their directories
@@ -42,7 +42,7 @@ pub struct SiteArtifactFlag {
     pub artifact: Vec<PathBuf>,
 }
 
-/// Files that are packed as `kk` in place of the program that runs.
+/// Files that are packed as `kk` instead of the running binary.
 #[derive(clap::Args, Clone, Debug)]
 pub struct ExecutablesFlag {
     /// Pack this file as kk for an architecture, if the manifest names kk; may be repeated

@@ -6,9 +6,9 @@ use std::ffi::OsString;
 enum Meaning {
     /// This flag says it.
     Flag(&'static str),
-    /// It goes without saying: the sentence tells why.
+    /// The flag is not needed, for this reason.
     Needless(&'static str),
-    /// Nothing does it: the sentence tells what to do.
+    /// kk has no equivalent; the text says what to do instead.
     Refused(&'static str),
 }
 use Meaning::{Flag, Needless, Refused};
@@ -61,7 +61,7 @@ const FLAGS: &[(&str, &str, bool, Meaning)] = &[
         false,
         Needless("the hosts of spec.roleGroups.etcd are the etcd members, and existing members stay unchanged"),
     ),
-    ("delete cluster", "--with-kubernetes", true, Needless("kk looks at what is on the hosts")),
+    ("delete cluster", "--with-kubernetes", true, Needless("kk checks the state of the hosts")),
     ("upgrade", "--ignore-err", false, Flag("--skip-failed-hosts")),
     ("upgrade", "--with-kubernetes", true, Refused("write the version into the cluster file: spec.kubernetes.version")),
     ("upgrade", "--with-kubesphere", false, Refused(KUBESPHERE)),

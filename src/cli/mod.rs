@@ -77,7 +77,7 @@ pub struct Cli {
     log_level: Option<LogLevel>,
 }
 
-/// What a log file tells of.
+/// The detail of a log file.
 #[derive(ValueEnum, Clone, Copy, Debug)]
 enum LogLevel {
     Info,

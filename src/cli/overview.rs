@@ -40,10 +40,10 @@ const OPERATE: [&str; 20] = [
     "support-bundle",
 ];
 
-/// `kk` as a program.
+/// Commands about `kk` itself.
 const PROGRAM: [&str; 6] = ["docs", "completion", "man", "plugin", "version", "help"];
 
-/// What stands above each part.
+/// The headings of the help.
 pub struct OverviewHeadings<'a> {
     pub usage: &'a str,
     pub first_delivery: &'a str,

@@ -60,11 +60,10 @@ pub fn is_own(name: &str) -> bool {
     name == "help" || Cli::command().find_subcommand(name).is_some()
 }
 
-/// Runs the program that the command line means in place of this process. Comes back where it means none, or where the
-/// program cannot be started.
+/// Replaces this process with the plugin that the command line names. Returns if it names none.
 ///
 /// # Errors
-/// The program is there and does not start.
+/// The plugin exists but cannot be started.
 pub fn run_in_place(arguments: &[OsString]) -> Result<(), JobError> {
     let words = arguments.get(1..).unwrap_or_default();
     let Some((program, taken)) = plugin::find(words, &plugin::search_path(), is_own) else { return Ok(()) };

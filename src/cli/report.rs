@@ -22,7 +22,7 @@ use crate::ui;
 pub struct Args {
     #[command(flatten)]
     pub look: LookFlags,
-    /// The page to write [default: report-<cluster>-<time>.html in the present folder]
+    /// The page to write [default: report-<cluster>-<time>.html in the current directory]
     #[arg(short = 'o', long, value_name = "FILE")]
     pub output_file: Option<PathBuf>,
     /// Language of the page [default: that of the terminal]

@@ -13,12 +13,12 @@ use crate::{say, ui};
 /// Pack logs, states and configurations of all hosts into one archive, without secrets
 ///
 /// For support staff who are not on site. Changes nothing. The archive names hosts that cannot be reached. Passwords,
-/// keys and tokens are removed. Names, addresses and the logs of programs stay: review the archive before you share it.
+/// keys and tokens are removed. Names, addresses and logs stay: review the archive before you share it.
 #[derive(clap::Args, Debug)]
 pub struct Args {
     #[command(flatten)]
     pub look: LookFlags,
-    /// Archive to write [default: support-<cluster>-<time>.tar.gz in the current folder]
+    /// Archive to write [default: support-<cluster>-<time>.tar.gz in the current directory]
     #[arg(short = 'o', long = "archive", value_name = "FILE")]
     pub archive: Option<PathBuf>,
 }

@@ -108,7 +108,7 @@ choices! {
     }
     /// The load balancer that kk puts in front of the API servers.
     LoadBalancer {
-        /// None of kk's.
+        /// kk installs none.
         #[default]
         None = "",
         Haproxy = "haproxy",
@@ -152,7 +152,7 @@ choices! {
         Kubekey = "kubekey",
         /// The same, on the control planes and nowhere else.
         Kubeadm = "kubeadm",
-        /// Somebody else.
+        /// An etcd cluster that kk does not manage.
         External = "external",
     }
     /// How many metrics etcd offers.
@@ -197,7 +197,7 @@ choices! {
         #[default]
         Critical = "critical",
         Warning = "warning",
-        /// Fires always: who hears nothing of it knows that monitoring is down.
+        /// Always fires. If it stops, monitoring is down.
         Watchdog = "watchdog",
     }
 }

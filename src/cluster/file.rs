@@ -32,8 +32,8 @@ pub fn read_new(source: &ParsedFile) -> Result<ClusterFile, Diagnostics> {
 fn checked(source: &ParsedFile, validate: fn(&ClusterFile) -> Vec<Problem>) -> Result<ClusterFile, Diagnostics> {
     let others = |kind: &str| match kind {
         KUBESPHERE => None,
-        "" => Some("a second document without a kind; a cluster file holds one Cluster".into()),
-        _ => Some(format!("a second document of kind {kind:?}; a cluster file holds one Cluster")),
+        "" => Some("a second document without a kind; a cluster file contains one Cluster".into()),
+        _ => Some(format!("a second document of kind {kind:?}; a cluster file contains one Cluster")),
     };
     let mut file: ClusterFile = source.check("Cluster", validate, others).map_err(|mut errors| {
         let other = match source.kind() {

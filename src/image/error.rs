@@ -78,7 +78,7 @@ pub enum CertificateProblem {
 impl fmt::Display for CertificateProblem {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(match self {
-            Self::UnknownIssuer => "its certificate is not signed by a CA that is known here",
+            Self::UnknownIssuer => "its certificate is not signed by a trusted CA",
             Self::OtherName => "its certificate is made for another name",
             Self::Expired => "its certificate is not valid at this time; check the clocks on both sides too",
             Self::NotTls => "it does not answer in TLS; it may speak plain HTTP only",

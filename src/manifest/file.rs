@@ -27,7 +27,8 @@ pub fn load(path: &Path) -> Result<Manifest, LoadError> {
 
 /// Validates a parsed file and fills in its defaults. Reports all errors together.
 pub fn read(source: &ParsedFile) -> Result<ManifestFile, Diagnostics> {
-    let others = |kind: &str| Some(format!("a second document of kind {kind:?}; a manifest file holds one Manifest"));
+    let others =
+        |kind: &str| Some(format!("a second document of kind {kind:?}; a manifest file contains one Manifest"));
     let mut file: ManifestFile = source.check("Manifest", validate, others).map_err(|mut errors| {
         let hint = match source.kind() {
             Some("Inventory" | "Config") => Some(other_kind("is for KubeKey 4", source)),

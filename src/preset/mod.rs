@@ -56,7 +56,7 @@ pub fn is_own_image(reference: &str) -> bool {
 /// Why a preset cannot be loaded.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PresetError {
-    #[error("there is no addon {name:?}; known are {known}")]
+    #[error("there is no addon {name:?}; available: {known}")]
     Unknown { name: String, known: String },
     #[error("the addon {name} cannot be read: {reason}")]
     Faulty { name: String, reason: String },
@@ -160,7 +160,7 @@ mod tests {
         let names: Vec<String> = with_needs(["monitoring", "logging"]).unwrap().into_iter().map(|one| one.0).collect();
         assert_eq!(names, ["local-path", "monitoring", "logging"]);
         let error = with_needs(["grafana"]).unwrap_err().to_string();
-        assert!(error.starts_with("there is no addon \"grafana\"; known are ceph-csi-drivers, "), "{error}");
+        assert!(error.starts_with("there is no addon \"grafana\"; supported: ceph-csi-drivers, "), "{error}");
         assert!(text("../charts/monitoring/values").is_err());
     }
 }

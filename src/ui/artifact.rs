@@ -222,7 +222,7 @@ pub fn sufficiency(checked: &CheckedClusterFile) -> String {
             .maybe
             .iter()
             .map(|one| [told(&one.what), told(if one.there { "yes" } else { "no" }), told(&one.because)]);
-        out += &format!("\n{}\n", table(&["maybe needed", "there", "by"], rows).trim_end());
+        out += &format!("\n{}\n", table(&["may be needed", "there", "by"], rows).trim_end());
     }
     if !report.unused.is_empty() {
         let rows = report.unused.iter().map(|one| [told(&one.what), bytes(one.bytes)]);

@@ -8,7 +8,7 @@ use crate::say;
 /// One line for each image. Guesses are listed separately, and images without a fixed tag are repeated at the end.
 pub fn found_images(outcome: &FindImagesOutcome) -> String {
     let mut parts = Vec::new();
-    for (title, images) in [("image", &outcome.images), ("maybe needed", &outcome.guesses)] {
+    for (title, images) in [("image", &outcome.images), ("may be needed", &outcome.guesses)] {
         if images.is_empty() {
             continue;
         }

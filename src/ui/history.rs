@@ -61,7 +61,7 @@ pub fn history_check(check: &JournalCheck) -> String {
     }
     if let (Some(first), Some(last)) = (without_digests.first(), without_digests.last()) {
         text.push(say!(
-            "runs {first} to {last}: an earlier kk wrote no digests, so nobody can tell whether they were changed",
+            "runs {first} to {last}: an earlier kk wrote no digests, so changes to them cannot be detected",
             first,
             last
         ));

@@ -50,7 +50,7 @@ async fn what_an_artifact_of_kubekey_has_is_not_downloaded() {
     artifact(&world, &world.path("artifact"));
     let converted = ran(kk(&world, CONVERT).env("KK_MIRROR", NOWHERE));
     let said = String::from_utf8(converted.stdout).unwrap();
-    assert!(said.starts_with("1 images and 8 programs of the artifact are in the cache.\n"), "{said}");
+    assert!(said.starts_with("1 images and 8 binaries of the artifact are in the cache.\n"), "{said}");
     assert!(said.contains("The export downloads: helm v1.4.3\n"), "{said}");
 
     let manifest = String::from_utf8(world.read("manifest-converted.yaml")).unwrap();

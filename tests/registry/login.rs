@@ -34,7 +34,7 @@ async fn certificates_are_checked() {
 
     let strict = RegistryAccess { ca_pem: None, ..server.access() };
     let error = RegistryClient::new(&strict).unwrap().login().await.unwrap_err();
-    insta::assert_snapshot!(text(&error, &server), @"cannot trust registry registry.test:PORT: its certificate is not signed by a CA that is known here");
+    insta::assert_snapshot!(text(&error, &server), @"cannot trust registry registry.test:PORT: its certificate is not signed by a trusted CA");
 
     let lenient = RegistryAccess { skip_tls_verify: true, ..strict };
     RegistryClient::new(&lenient).unwrap().login().await.unwrap();

@@ -81,6 +81,8 @@ async fn a_jump_host_that_was_lost_is_connected_to_again() {
     let target = SshTarget { via, ..keyed(&inside, "node1") };
     let session = Session::connect(&target, &known_hosts, &options).await.unwrap();
     let second = Session::connect(&target, &known_hosts, &options).await.unwrap();
+    // sshd's log arrives later than its answer.
+    there_and_back(&second, inside.folder.path()).await;
     assert_eq!((outer.logins(), inner.logins(), inside.logins()), (1, 1, 2));
 
     // In the middle of a script: it is told which connection was lost.

@@ -50,7 +50,7 @@ pub fn validate(file: &ApplicationFile) -> Vec<Problem> {
         }
     }
     for (name, _) in spec.stores.iter().filter(|(_, store)| !["", "1"].contains(&store.copies.trim())) {
-        let message = format!("{name} is a store, and each of its pods would have a volume with other data");
+        let message = format!("{name} is a store, so each of its pods would have its own, different data");
         let hint = "remove copies; deliver a replicated database as a chart, and mark it with store";
         problems.push(Problem::new(all.key("stores").key(name).key("copies"), message).hint(hint));
     }
@@ -384,7 +384,7 @@ mod tests {
                 .contains("same at all sites")
         );
         assert!(told("kubernetes: \">=1.33\"", "kubernetes: new").contains("invalid version range"));
-        assert!(told("back: restore", "back: restroe").contains("known are compatible, command, restore, never"));
+        assert!(told("back: restore", "back: restroe").contains("supported: compatible, command, restore, never"));
         assert!(told("0 3 * * *", "03:00").contains("invalid schedule"));
         assert!(told("ready: /health", "ready: \"/{{ domain }}\"").contains("settings cannot be used there"));
         assert!(

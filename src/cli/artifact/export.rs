@@ -78,7 +78,7 @@ pub struct Args {
     pub format: OutputFormat,
 }
 
-/// How much the carried bill of materials tells.
+/// The detail of the SBOM in the bundle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum ExportSbom {
     /// All content of the bundle, and the packages inside its images; decompresses every layer

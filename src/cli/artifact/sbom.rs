@@ -27,7 +27,7 @@ pub struct Args {
     pub recompute: Option<SbomDepth>,
 }
 
-/// How much a bill of materials tells.
+/// The detail of an SBOM.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum SbomDepth {
     /// All content of the bundle, and the packages inside its images; decompresses every layer

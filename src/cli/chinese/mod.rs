@@ -14,7 +14,7 @@ use crate::error::JobError;
 use crate::language::catalogue::{ClapHeadings, HelpTexts};
 use crate::language::lines::{cells, wrap};
 
-/// Where clap begins the text of an argument that stands below its flag.
+/// clap's indentation of help text that is below its flag.
 const INDENT: usize = 10;
 
 /// What clap has around the column of flags.

@@ -55,7 +55,7 @@ pub struct MachineFlags {
 fn container_manager(name: &str) -> Result<ContainerManager, String> {
     let known = ContainerManager::ALL;
     let names = || known.iter().map(|one| one.name()).collect::<Vec<_>>().join(", ");
-    known.iter().find(|one| one.name() == name).copied().ok_or_else(|| format!("known are {}", names()))
+    known.iter().find(|one| one.name() == name).copied().ok_or_else(|| format!("supported: {}", names()))
 }
 
 impl MachineFlags {

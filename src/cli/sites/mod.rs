@@ -48,10 +48,10 @@ enum Command {
     Export(Box<export::Args>),
 }
 
-/// Where the records lie.
+/// The directory of the records.
 #[derive(clap::Args, Clone, Debug)]
 pub struct SitesFlag {
-    /// Directory with the records of your sites [default: the current folder]
+    /// Directory with the records of your sites [default: the current directory]
     #[arg(long, value_name = "DIR", env = "KK_SITES")]
     pub sites: Option<PathBuf>,
 }

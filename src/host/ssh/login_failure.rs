@@ -48,7 +48,7 @@ pub(super) fn refused(target: &SshTarget, lent: LocalKeys<'_>, tried: &[String],
                  user who may use sudo, or with a key."
             }
             Some(_) => "Check the user and the password of the host in the cluster file.",
-            None => "Set `password`, or a key that the host knows, for the host in the cluster file.",
+            None => "Set `password` or an authorized key for the host in the cluster file.",
         }
     } else if takes(MethodKind::PublicKey) {
         match lent.agent {

@@ -49,7 +49,7 @@ impl NoUpgradePath {
             Self::Absent { .. } => "use a bundle with this release, or set spec.kubernetes.version to the release of \
                                     the bundle"
                 .into(),
-            Self::Apart { .. } => "upgrade the older ones by hand to the next minor first".into(),
+            Self::Apart { .. } => "first upgrade the older ones manually to the next minor version".into(),
             Self::Skew { host, .. } => {
                 format!("remove {host} with kk delete node and add it again, or upgrade its kubelet first")
             }

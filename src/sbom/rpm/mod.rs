@@ -16,7 +16,7 @@ pub fn read(file: &dyn PageSource) -> Result<Vec<Package>, DatabaseError> {
     let mut list = PackageList::default();
     database.rows(root, &mut |row| match row.get(1) {
         Some(Value::Bytes(blob)) => header::read(blob).map_or(Ok(()), |package| list.add(package)),
-        _ => Err(DatabaseError::Shape { what: "a row of its table Packages holds no header" }),
+        _ => Err(DatabaseError::Shape { what: "a row of its table Packages has no header" }),
     })?;
     Ok(list.finish())
 }

@@ -35,7 +35,8 @@ fn damaged(what: &'static str) -> DatabaseError {
 }
 
 /// The error for an invalid page tree.
-const OUT_OF_PLACE: DatabaseError = DatabaseError::Shape { what: "its pages form a cycle, or are outside the file" };
+const OUT_OF_PLACE: DatabaseError =
+    DatabaseError::Shape { what: "the database is corrupt: its pages form a cycle or are outside the file" };
 
 impl<'a> SqliteFile<'a> {
     /// Reads the file's header (1.3).

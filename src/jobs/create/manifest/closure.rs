@@ -96,7 +96,7 @@ fn chosen<'a>(
 ) -> Result<&'a CatalogChoice, JobError> {
     known.get(name).ok_or_else(|| {
         let names: Vec<&str> = known.keys().map(String::as_str).collect();
-        JobError::new(Kind::Usage, format!("unknown {what} {name:?}")).hint(format!("known are {}", names.join(", ")))
+        JobError::new(Kind::Usage, format!("unknown {what} {name:?}")).hint(format!("supported: {}", names.join(", ")))
     })
 }
 

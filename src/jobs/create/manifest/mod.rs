@@ -47,7 +47,7 @@ pub async fn text(options: &CreateManifestOptions, events: &Events) -> Result<St
     options.kubernetes.iter().try_for_each(|version| check_version(version))?;
     if let Some(arch) = options.arches.iter().find(|arch| !["amd64", "arm64"].contains(&arch.as_str())) {
         return Err(JobError::new(Kind::Usage, format!("{arch:?} is not an architecture that kk supports"))
-            .hint("known are amd64 and arm64"));
+            .hint("supported: amd64 and arm64"));
     }
     let catalog =
         Catalog::built_in().map_err(|source| JobError::internal("cannot read the built-in catalog", source))?;

@@ -35,6 +35,9 @@ const ENGLISH: &[&str] = &[
     "Error: ErrImagePull",
     "Error: ImagePullBackOff",
     "{label} (kk docs {name})",
+    "kk docs {topic}",
+    "{header}{heading}{header:#}{lines}\n\n{header}{manual}{header:#}\n  kk docs {topic}",
+    "{KUBECTL} get nodes -o wide\necho\n{KUBECTL} get pods --all-namespaces -o wide",
     "SQLite format 30",
     "xff Go buildinf:",
     "Red Hat:{product}",
@@ -92,7 +95,6 @@ const ENGLISH: &[&str] = &[
     "exec cat -- {}",
     "cd {BINARIES} && cat >kubectl.part && chmod 755 kubectl.part && ./kubectl.part version --client && mv kubectl.part kubectl",
     "systemctl daemon-reload && systemctl start {unit} || {{ journalctl --no-pager --output cat --lines 15 --unit {unit} >&2; exit 1; }}",
-    "{{name}} {{from}} → {{version}}",
     "trap exit TERM INT; sleep 25000 & wait",
     "kk_change rollback {} {revision} --history-max 0 --timeout {}s >/dev/null",
     "kk_helm uninstall {} --keep-history --wait --timeout 5m >/dev/null",
@@ -185,8 +187,6 @@ const ENGLISH: &[&str] = &[
     "create manifest",
     // Results on standard output.
     "signed by",
-    ", account {name}",
-    "continue     kk create cluster {}\n",
     "site       {}\ndigest     {}\n{:<10} {}\n\n{}",
     "{} carries all of them",
     // Responses to Docker.
