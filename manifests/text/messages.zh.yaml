@@ -1735,7 +1735,7 @@ messages:
   "{:?} cannot be the name of a host": "{} 不能作为主机名称"
   "{address} must be an address or a host name, not {:?}": "{address} 必须是 IP 地址或主机名，不能是 {}"
   "{key:?} cannot be the name of a label": "{key} 不能作为标签的名称"
-  "{path} cannot be {arch:?}: supported: {}": "{path} 不能是 {arch}：可选的有 {}"
+  "{path} cannot be {arch:?}; supported: {}": "{path} 不能是 {arch}：可选的有 {}"
   "{path} has no address": "{path} 没有地址"
   "{path}.timeout must be at least 1 second": "{path}.timeout 至少为 1 秒"
   "{path}.user is empty": "{path}.user 为空"
@@ -1756,7 +1756,7 @@ messages:
   "this file is for KubeKey 1: write v1alpha2, and remove the unknown keys": 这是 KubeKey 1 的配置：请写成 v1alpha2，并删除无法识别的字段
   "write {bare}=…": 请写成 {bare}=…
   "{name:?} cannot be a name": "{name} 不能作为名称"
-  "{path} cannot be {given:?}: supported: {}": "{path} 不能是 {given}：可选的有 {}"
+  "{path} cannot be {given:?}; supported: {}": "{path} 不能是 {given}：可选的有 {}"
   "{path} must be a path that begins with \"/\" and has no \"..\" in it": "{path} 必须是以 \"/\" 开头、不含 \"..\" 的路径"
   "{path} must be between 1 and 65535": "{path} 必须在 1 到 65535 之间"
   "{path} must look like flag=value": "{path} 的写法必须是“参数=值”"

@@ -160,7 +160,7 @@ mod tests {
         let names: Vec<String> = with_needs(["monitoring", "logging"]).unwrap().into_iter().map(|one| one.0).collect();
         assert_eq!(names, ["local-path", "monitoring", "logging"]);
         let error = with_needs(["grafana"]).unwrap_err().to_string();
-        assert!(error.starts_with("there is no addon \"grafana\"; supported: ceph-csi-drivers, "), "{error}");
+        assert!(error.starts_with("there is no addon \"grafana\"; available: ceph-csi-drivers, "), "{error}");
         assert!(text("../charts/monitoring/values").is_err());
     }
 }

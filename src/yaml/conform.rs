@@ -216,7 +216,7 @@ impl<'s> SchemaReader<'s> {
             return Some(given.into());
         }
         let named: Vec<&str> = known.iter().copied().filter(|known| !known.is_empty()).collect();
-        let message = format!("{path} cannot be {given:?}: supported: {}", named.join(", "));
+        let message = format!("{path} cannot be {given:?}; supported: {}", named.join(", "));
         self.problem(at, Problem::new(path.clone(), message).did_you_mean(given, named.iter().copied()));
         nearest(given, named).map(Value::from)
     }

@@ -372,7 +372,7 @@ mod tests {
         );
         assert!(told("back: restore", "within: 1h").contains("does not define a rollback"));
         assert!(
-            told("      port: 5432\n", "      port: 5432\n      copies: 3\n").starts_with("db is a store, and each")
+            told("      port: 5432\n", "      port: 5432\n      copies: 3\n").starts_with("db is a store, so each")
         );
         assert!(told("store: db", "store: bd").contains("there is no store \"bd\""));
         assert_eq!(told("[psql, shop]", "[psql, \"{{ dbName }}\"]"), "{{ dbName }} is not a setting");

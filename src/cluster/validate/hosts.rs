@@ -50,7 +50,7 @@ pub fn architecture(path: YamlPath, arch: &str, problems: &mut Problems) {
     if KNOWN.contains(&base) && !variant.is_empty() && names::is_label_value(variant) {
         return;
     }
-    let problem = Problem::new(path.clone(), format!("{path} cannot be {arch:?}: supported: {}", KNOWN.join(", ")));
+    let problem = Problem::new(path.clone(), format!("{path} cannot be {arch:?}; supported: {}", KNOWN.join(", ")));
     problems.push(match base {
         "x86_64" | "x86-64" | "x64" => problem.hint("did you mean \"amd64\"?"),
         "aarch64" => problem.hint("did you mean \"arm64\"?"),

@@ -102,7 +102,7 @@ impl Problems {
     pub fn one_of(&mut self, path: YamlPath, given: &str, known: &[&str]) {
         if !known.contains(&given) {
             let named: Vec<&str> = known.iter().copied().filter(|known| !known.is_empty()).collect();
-            let message = format!("{path} cannot be {given:?}: supported: {}", named.join(", "));
+            let message = format!("{path} cannot be {given:?}; supported: {}", named.join(", "));
             self.push(Problem::new(path, message).did_you_mean(given, named));
         }
     }

@@ -53,8 +53,7 @@ pub async fn run(driver: &Driver, cluster_file: &Path) -> Result<(ClusterSummary
             "kk etcd status shows the state of each member; if their data is lost, restore a snapshot with kk etcd restore",
         )
     })?;
-    let first_at =
-        |time: &str| first_plan(&cluster, &inventory, &connected, found.clone(), way.as_ref(), driver.new_keys(), time);
+    let first_at = |time: &str| first_plan(&cluster, &inventory, &connected, way.as_ref(), driver.new_keys(), time);
     let (first, draft) = (first_at(&stamp(OffsetDateTime::now_utc()))?, first_at("TIME")?);
     // The second plan depends on the result of the first, so it can be shown only once the first has nothing left to do.
     let answers = driver.is_reviewed()
@@ -125,11 +124,11 @@ fn first_plan(
     cluster: &Cluster,
     inventory: &Inventory,
     connected: &Connected,
-    mut found: BTreeMap<String, HostFindings>,
     way: Option<&EtcdMove>,
     new: NewKeys,
     time: &str,
 ) -> Result<Plan, JobError> {
+    let mut found = facts::all_found(cluster, inventory, connected);
     for host in way.iter().flat_map(|way| &way.again) {
         if let Some(found) = found.get_mut(&host.name) {
             (found.etcd, found.etcd_runs) = (EtcdState::Absent, false);
