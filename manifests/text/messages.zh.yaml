@@ -13,6 +13,9 @@ messages:
   "kk {} tried to run a plan that was not approved": "kk {} 试图执行未经批准的计划"
   # jobs/registry/backup
   "The backup is in {place}.": "备份位于 {place}。"
+  # jobs/upgrade/path
+  "the catalog does not contain Kubernetes 1.{minor}, which is needed between {from} and {target}": 组件目录里没有 Kubernetes 1.{minor}，从 {from} 升级到 {target} 需要它
+  "the catalog does not contain Kubernetes {version}": 组件目录里没有 Kubernetes {version}
   # cli/examples
   "more in the manual: {}": "详见手册：{}"
   # cli/docs

@@ -6,7 +6,7 @@ use crate::catalog::Catalog;
 use crate::error::{JobError, Kind};
 use crate::event::Events;
 use crate::jobs::create::manifest::{self, CreateManifestOptions};
-use crate::plan::upgrade::{self, KubernetesRelease, RunningVersions};
+use crate::plan::upgrade::{self, KubernetesRelease, NoUpgradePath, RunningVersions};
 
 pub struct UpgradePathOptions {
     pub from: String,
@@ -49,9 +49,17 @@ pub async fn run(options: &UpgradePathOptions, events: &Events) -> Result<Upgrad
         api_servers: [("the cluster".to_owned(), from.clone())].into(),
         ..RunningVersions::default()
     };
-    let hops = upgrade::hops(&standing, &to, &known).map_err(|no| {
-        let error = JobError::new(Kind::Usage, no.to_string().replace("the bundle does not", "the catalog does not"));
-        error.hint("name the release of an unknown minor with --via")
+    let hops = upgrade::hops(&standing, &to, &known).map_err(|error| {
+        let message = match error {
+            NoUpgradePath::Missing { minor, from, target } => {
+                format!(
+                    "the catalog does not contain Kubernetes 1.{minor}, which is needed between {from} and {target}"
+                )
+            }
+            NoUpgradePath::Absent { version } => format!("the catalog does not contain Kubernetes {version}"),
+            other => other.to_string(),
+        };
+        JobError::new(Kind::Usage, message).hint("name the release of an unknown minor with --via")
     })?;
     if hops.is_empty() {
         return Err(JobError::new(Kind::Usage, format!("a cluster of {from} needs no upgrade to {to}")));

@@ -172,7 +172,6 @@ const ENGLISH: &[&str] = &[
     "problems block",
     "setting the secret of",
     "status {}: {}",
-    "the catalog does not",
     "the commands",
     "the plan is {what} {then}, but this is {now}",
     "upload to {path}",
