@@ -77,3 +77,14 @@ fn library(deps: &Path) -> PathBuf {
     let libraries = files.filter(|path| is_library(&path.file_name().unwrap().to_string_lossy()));
     libraries.max_by_key(|path| path.metadata().unwrap().modified().unwrap()).unwrap()
 }
+
+#[test]
+fn no_snapshot_is_planned_if_no_etcd_member_answers() {
+    let directory = tempfile::tempdir().unwrap();
+    let cluster = "apiVersion: kubekey.kubesphere.io/v1alpha2\nkind: Cluster\nmetadata: {name: sample}\nspec:\n  \
+                   hosts: [{name: node1, address: 127.0.0.1, port: 1, internalAddress: 192.0.2.11, user: root, password: unused}]\n  \
+                   roleGroups: {etcd: [node1], control-plane: [node1], worker: [node1]}\n";
+    std::fs::write(directory.path().join("cluster.yaml"), cluster).unwrap();
+    let error = crate::common::command::fails(&directory, &["etcd", "backup", "-f", "cluster.yaml", "--dry-run"]);
+    assert!(error.contains("no etcd member is healthy"), "{error}");
+}

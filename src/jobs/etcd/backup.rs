@@ -46,6 +46,10 @@ pub async fn run(driver: &Driver, cluster_file: &Path, to: Option<&Path>) -> Res
         folder(&cluster, &locked.site, to)?;
     }
     let connected = locked.connect(&cluster, Reach::Shared(cluster.hosts_of(Role::Etcd)), AllowedHosts::Own).await?;
+    if !driver.may_change() {
+        // Show no plan for a snapshot that cannot be taken.
+        choose(&look(&cluster, &connected.hosts, &connected.unreached).await)?;
+    }
     // The member is chosen when the plan runs; the first reachable host is a placeholder for it.
     let host = connected.hosts.keys().next().map(String::as_str);
     let draft = host.map(|host| plan::snapshot_etcd(&cluster, host, &SnapshotName::draft(&cluster)));
