@@ -88,7 +88,7 @@ impl<'a> ApprovedPlan<'a> {
 
     /// Runs also if the command was asked to stop.
     pub fn despite_stop(self) -> Self {
-        Self { stop: self.stop.anew(), ..self }
+        Self { stop: self.stop.fresh(), ..self }
     }
 
     pub async fn execute(self, connected: &Connected) -> Result<RunSummary, JobError> {

@@ -68,7 +68,7 @@ impl StopSignal {
     }
 
     /// Returns a signal for a cleanup run, which ignores the requests so far and observes only new ones.
-    pub fn anew(&self) -> Self {
+    pub fn fresh(&self) -> Self {
         Self { heeded: *self.level.borrow(), ..self.clone() }
     }
 

@@ -43,7 +43,7 @@ pub async fn run(driver: &Driver, cluster_file: &Path, to: Option<&Path>) -> Res
     let locked = driver.lock(Command::EtcdBackup, &cluster, Site::open(&cluster)?)?;
     if driver.may_change() {
         // Fail before any host is contacted.
-        folder(&cluster, &locked.site, to)?;
+        snapshot_directory(&cluster, &locked.site, to)?;
     }
     let connected = locked.connect(&cluster, Reach::Shared(cluster.hosts_of(Role::Etcd)), AllowedHosts::Own).await?;
     if !driver.may_change() {
@@ -65,7 +65,7 @@ pub(in crate::jobs) async fn take(
     to: Option<&Path>,
 ) -> Result<EtcdBackupOutcome, JobError> {
     let Connected { site, hosts, unreached, events, .. } = connected;
-    let folder = folder(cluster, site, to)?;
+    let directory = snapshot_directory(cluster, site, to)?;
     let report = look(cluster, hosts, unreached).await;
     let member = choose(&report)?;
     for sick in report.members.iter().filter(|member| !member.healthy) {
@@ -82,7 +82,7 @@ pub(in crate::jobs) async fn take(
     approval.later(&plan)?.named(Command::EtcdBackup).execute(connected).await?;
     let taken = read(cluster, &name, machine.as_ref()).await?;
     let beside = SnapshotNote::new(cluster, member, now, taken);
-    let file = folder.join(name.as_str());
+    let file = directory.join(name.as_str());
     fetch(cluster, &name, machine.as_ref(), &beside, &file, events).await?;
     let on_host = format!("{}:{}", member.host, etcd::snapshot_path(cluster, &name));
     Ok(EtcdBackupOutcome { file, on_host, beside })
@@ -104,20 +104,21 @@ fn choose(report: &EtcdStatus) -> Result<&MemberStatus, JobError> {
 }
 
 /// Ensures that the directory for the file exists. If kk creates it, only the operator can access it.
-fn folder(cluster: &Cluster, site: &Site, to: Option<&Path>) -> Result<PathBuf, JobError> {
-    let folder = to.map_or_else(|| site.etcd_backups(), Path::to_path_buf);
-    if !folder.is_dir() || to.is_none() {
-        store::private_folder(&folder)
-            .map_err(|source| JobError::internal(format!("cannot make the directory {}", folder.display()), source))?;
+fn snapshot_directory(cluster: &Cluster, site: &Site, to: Option<&Path>) -> Result<PathBuf, JobError> {
+    let directory = to.map_or_else(|| site.etcd_backups(), Path::to_path_buf);
+    if !directory.is_dir() || to.is_none() {
+        store::private_folder(&directory).map_err(|source| {
+            JobError::internal(format!("cannot make the directory {}", directory.display()), source)
+        })?;
     }
     // Only one kk works here at a time, so partial downloads come from a killed run and can be removed.
-    for entry in fs::read_dir(&folder).into_iter().flatten().flatten() {
+    for entry in fs::read_dir(&directory).into_iter().flatten().flatten() {
         let name = entry.file_name().to_string_lossy().into_owned();
         if name.starts_with(&format!("{}-", cluster.name)) && name.ends_with(".db.part") {
             let _ = fs::remove_file(entry.path());
         }
     }
-    Ok(folder)
+    Ok(directory)
 }
 
 /// Returns etcdutl's status and the digest of the snapshot on its host.

@@ -48,17 +48,17 @@ impl BillFormat {
     }
 }
 
-/// Returns the bundle's bill of materials or, if `anew` gives a depth, generates a new one.
+/// Returns the bundle's bill of materials or, if `recompute` gives a depth, generates a new one.
 pub async fn run(
     paths: &[PathBuf],
-    anew: Option<Depth>,
+    recompute: Option<Depth>,
     form: BillFormat,
     events: &Events,
 ) -> Result<Vec<u8>, JobError> {
     let bundle = open_bundle::proven_bundle(paths, open_bundle::Proof::Before, events).await?;
     let events = events.clone();
     let making = tokio::task::spawn_blocking(move || {
-        let document = match anew {
+        let document = match recompute {
             Some(depth) => made(&bundle, depth, &events),
             None => carried(&bundle),
         }?;
